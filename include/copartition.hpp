@@ -129,6 +129,10 @@ class partitioner {
         return partition == COP_UNASSIGNED ? std::nullopt : std::optional(partition);
     }
 
+    /** Rejects the address of a std::string or of an integer, which is not the serialized key. */
+    template <class Object, std::enable_if_t<(sizeof(Object) > 1), int> = 0>
+    void partition(const Object *key, std::size_t len, std::int32_t partitions) const = delete;
+
     /**
      * Returns the partition of each key, or COP_UNASSIGNED where the key does not determine one.
      *
@@ -144,7 +148,8 @@ class partitioner {
         } else {
             using Element = decltype(*std::begin(keys));
             static_assert(std::is_convertible_v<Element, std::optional<std::string_view>>,
-                          "each key must be a string: for integers, use keys_i32 or keys_i64");
+                          "each key must be a string or a view from copartition::bytes: "
+                          "for integers, use keys_i32 or keys_i64");
             static_assert(std::is_lvalue_reference_v<Element>,
                           "the keys must not be temporaries: store them in a container first");
 

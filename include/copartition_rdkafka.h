@@ -142,11 +142,11 @@ static inline const char *cop_rdkafka_check_producer_(rd_kafka_t *producer,
 static inline cop_status cop_rdkafka_refuse_topic_(const char *topic, const char *name,
                                                    const char *reason, char *errstr,
                                                    size_t errstr_size) {
-    /* GCC warns about a short buffer unless the result of snprintf is used. */
-    if (errstr != NULL && errstr_size > 0 &&
-        snprintf(errstr, errstr_size, "topic \"%s\" cannot get the partitioner \"%s\": %s", topic,
-                 name, reason) < 0) {
-        errstr[0] = '\0';
+    /* Truncation is intended, but GCC warns about it if it can see the size of the buffer. */
+    const volatile size_t size = errstr_size;
+    if (errstr != NULL) {
+        snprintf(errstr, size, "topic \"%s\" cannot get the partitioner \"%s\": %s", topic, name,
+                 reason);
     }
     return COP_STATUS_REFUSED;
 }
@@ -188,9 +188,9 @@ static inline cop_status cop_rdkafka_open_topic_(rd_kafka_t *producer, const cha
     }
     if (rd_kafka_topic_opaque(handle) != marker) {
         rd_kafka_topic_destroy(handle);
-        reason = "this producer has already used it, and librdkafka keeps a topic's first "
-                 "partitioner. Make this call right after creating the producer, before any other "
-                 "handle or record for the topic";
+        reason = "this producer has already used it, or opened it with other arguments, and "
+                 "librdkafka keeps a topic's first partitioner. Make this call once, before any "
+                 "other handle or record for the topic";
         return cop_rdkafka_refuse_topic_(topic, name, reason, errstr, errstr_size);
     }
     *out = handle;

@@ -61,6 +61,10 @@ int main() {
     CHECK(java.partition(number, sizeof number, 12) == 4);
     CHECK(java.partition("user-3", 0, 12) == 9);
     CHECK(!java.partition(nullptr, 0, 12));
+    const auto by_pointer = [&](auto key) -> decltype(java.partition(key, 6, 6)) { return {}; };
+    static_assert(std::is_invocable_v<decltype(by_pointer), const void *>);
+    static_assert(!std::is_invocable_v<decltype(by_pointer), std::string *>);
+    static_assert(!std::is_invocable_v<decltype(by_pointer), const std::int64_t *>);
 
     CHECK(copartition::key_i16(-2) == "\xff\xfe");
     CHECK(java.partition(copartition::key_i32(42), 16) == 8);
