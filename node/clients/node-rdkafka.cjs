@@ -12,6 +12,9 @@ const { forwardTo, originalMethod, wrapSubclass } = require('./producer_subclass
 // How long `fetchPartitionCount` tries, in milliseconds.
 const WAIT = 30_000
 const WANTED = 'a Producer or HighLevelProducer of node-rdkafka'
+const REPLACED_PRODUCE =
+  'produce of this HighLevelProducer was replaced before partitioned(). If the replacement is bound to the ' +
+  "producer, records get the client's own partitions. Bind or decorate the result of partitioned() instead."
 const CLIENT = {
   formatCall: (name) => `partitioned(producer, '${name}')`,
   defaultName: "'node-rdkafka'",
@@ -39,6 +42,9 @@ function partitioned(producer, partitioner, options) {
   const defaultsUndefined = !isConfluent
   // A HighLevelProducer first serializes, and then calls its `_oldProduce`.
   const name = producer._oldProduce === undefined ? 'produce' : '_oldProduce'
+  if (producer._modifiedProduce && producer.produce !== producer._modifiedProduce) {
+    process.emitWarning(REPLACED_PRODUCE, { code: 'replaced_produce' })
+  }
   const plain = {
     produce: forwardTo(producer, name),
     beginTransaction: forwardTo(producer, 'beginTransaction'),

@@ -93,7 +93,7 @@ function forwardTo(producer, name) {
   const initial = originalMethod(producer, name)
   let isRunning = false
   return (/** @type {unknown[]} */ ...args) => {
-    if (isRunning) return initial.apply(producer, args)
+    if (isRunning || producer[name] === initial) return initial.apply(producer, args)
     isRunning = true
     try {
       return originalMethod(producer, name).apply(producer, args)

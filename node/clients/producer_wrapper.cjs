@@ -32,7 +32,12 @@ function createWrapper(producer, methods) {
 
   /** @type {Producer} */
   const wrapper = new Proxy(producer, {
-    get: (_, name) => (name in own ? own[name] : producer[name]),
+    get: (_, name) => own[name] ?? ownerOf(name)[name],
+    ownKeys() {
+      // A proxy may not report additional properties for a frozen or sealed target.
+      const added = Object.isExtensible(producer) ? Reflect.ownKeys(own) : []
+      return [...new Set([...Reflect.ownKeys(producer), ...added])]
+    },
     has: (_, name) => name in ownerOf(name),
     set(_, name, value, receiver) {
       // The receiver is another object if that object inherits from the wrapper.

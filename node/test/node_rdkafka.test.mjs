@@ -185,6 +185,19 @@ test('the key of a HighLevelProducer is placed as it was serialized', async () =
   assert.deepEqual(done, [null, null, null, null, null, null, 'count_unknown'])
 })
 
+test('a HighLevelProducer whose produce was bound too early warns, and the advice works', async (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', () => {})
+  const bind = (producer) => Object.assign(producer, { produce: producer.produce.bind(producer) })
+  partitioned(bind(new HighLevel(6)), 'java')
+
+  const own = Object.assign(new HighLevel(6), { serialize: String })
+  const producer = bind(partitioned(own, 'java'))
+  await producer.fetchPartitionCount(topic)
+  await new Promise((resolve) => producer.produce(topic, null, value, 'user-3', null, resolve))
+  assert.deepEqual(own.partitions(), [5])
+  assert.deepEqual(mock.calls.map((call) => call.arguments[1].code), ['replaced_produce'])
+})
+
 test('the client’s own errors are not changed, and everything else is its own', async () => {
   const [own, producer] = await counted(6)
   assert.throws(() => producer.produce({}, null, value, 'a'), {

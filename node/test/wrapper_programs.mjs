@@ -52,6 +52,8 @@ async function replaceMethod(t, object, name, use) {
   // Without an implementation, node:test takes the original from the property's descriptor.
   t.mock.method(object, name)
   log.push(await use(), object[name].mock.callCount())
+  // Sinon finds the stubs that it must restore among the own properties.
+  log.push(Object.getOwnPropertyNames(object).includes(name))
   t.mock.reset()
   return log
 }
