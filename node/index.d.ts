@@ -454,6 +454,11 @@ export interface Settings {
    * is enough. Without a setting, it is the condition of `dropIn`.
    */
   condition: string | null
+  /**
+   * What must be true for the other client to use the partitioner `like`, as the words after
+   * "only if"; null if nothing else is needed.
+   */
+  likeCondition: string | null
 }
 
 /**
@@ -508,9 +513,15 @@ export interface Columns {
   keyFormat?: KeyFormat | undefined
   /** How many records each stands for; default 1. */
   weights?: Numbers | undefined
-  /** The record's offset in its partition. Without it, the records are in the log's order. */
+  /**
+   * The record's offset in its partition; a negative number means none. Without it, the records are
+   * in the log's order.
+   */
   offsets?: Longs | undefined
-  /** Milliseconds since 1970; a negative number means none. */
+  /**
+   * Seconds, milliseconds, microseconds or nanoseconds since 1970, as the number's size shows. A
+   * negative number means none.
+   */
   timestamps?: Longs | undefined
   /** Whether the record has no value. */
   tombstones?: Iterable<boolean | null | undefined> | undefined
@@ -582,10 +593,15 @@ export interface VerifyOptions extends KeyMemoryOptions {
   /** As in {@link Columns}. */
   keyFormat?: KeyFormat | undefined
   /** As in {@link Columns}. */
+  weights?: Numbers | undefined
+  /** As in {@link Columns}. */
   offsets?: Longs | undefined
   /** As in {@link Columns}. */
   timestamps?: Longs | undefined
-  /** Ignores older records: a Date, milliseconds since 1970, or text like `'2026-11-30T02:10:08Z'`. */
+  /**
+   * Ignores older records: a Date, a number as in `timestamps`, or text like
+   * `'2026-11-30T02:10:08Z'`. Every record then needs a timestamp.
+   */
   since?: Date | number | bigint | string | undefined
   /** The partition counts that the topic had, the oldest first: `'12,24@TIME'`. */
   history?: string | undefined
@@ -601,7 +617,8 @@ export interface VerifyOptions extends KeyMemoryOptions {
 
 /**
  * Checks whether records are where a partitioner puts them. `passed` is null if too few keys were
- * checked. The `line` of a mismatch is its index in `keys`.
+ * checked, or if text keys seem to be decoded: then pass `suggestedKeyFormat` as `keyFormat`.
+ * The `line` of a mismatch is its index in `keys`.
  *
  * @throws RangeError as {@link identify}, and `unknown_partitioner`
  * @throws TypeError `key_type`, `unknown_partitioner`
@@ -679,6 +696,8 @@ export interface Topic {
   keyFormat?: KeyFormat | undefined
   /** The partition that each record is on. */
   observed: Numbers
+  /** As in {@link Columns}. */
+  weights?: Numbers | undefined
   /** The topic's partition count. */
   partitions: number
 }

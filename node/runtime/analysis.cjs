@@ -15,7 +15,7 @@
 const native = require('#native')
 const deprecated = require('./deprecated.cjs')
 const { document } = require('./document.cjs')
-const { copyRecord, list } = require('./list.cjs')
+const { copyRecord, isBytes, list } = require('./list.cjs')
 const { isObject, withoutStrayFormat } = require('./options.cjs')
 
 /** @typedef {(...args: any[]) => any} AnalysisFunction `index.d.ts` has the exact types. */
@@ -25,6 +25,9 @@ const analysis = 'identify' in native ? native : /** @type {any} */ (require('./
 
 // Captured at load time, before other code can replace it.
 const { entries } = Object
+
+// The analysis reads an object with this field as the bytes whose hex it holds.
+const BYTES_TAG = '\0hex'
 
 /** @type {AnalysisFunction} */
 function identify(keys, observed, partitions, options) {
@@ -162,12 +165,20 @@ function recordsToColumns(records) {
 
 /**
  * Serializes an event as JSON. A BigInt, which `JSON.stringify` rejects, becomes a string of
- * digits.
+ * digits, and bytes become an object with the field `BYTES_TAG`.
  *
  * @param {any} event
  */
 function eventToJson(event) {
-  return JSON.stringify(event, (_, value) => (typeof value === 'bigint' ? String(value) : value))
+  return JSON.stringify(event, function (name, value) {
+    // `value` is the result of `toJSON`, which turns a `Buffer` into an ordinary object.
+    const original = isObject(value) ? this[name] : value
+    if (isBytes(original)) {
+      const digits = Array.from(original, (byte) => byte.toString(16).padStart(2, '0'))
+      return { [BYTES_TAG]: digits.join('') }
+    }
+    return typeof value === 'bigint' ? String(value) : value
+  })
 }
 
 /**
@@ -178,10 +189,35 @@ function eventToJson(event) {
 function settingsToLines(settings) {
   if (typeof settings !== 'object' || settings === null || settings[Symbol.iterator])
     return settings
-  // Without quotes, a value's trailing whitespace would count as the end of the line.
-  return entries(settings).map(([name, value]) =>
-    /\s$/.test(`${value}`) ? `${name}="${value}"` : `${name}=${value}`,
-  )
+  return entries(settings).map(([name, value]) => {
+    const text = typeof value === 'string' ? value : toLiteral(value, new Set())
+    // Without quotes, a value's trailing whitespace would count as the end of the line.
+    return /\s$/.test(text) ? `${name}="${text}"` : `${name}=${text}`
+  })
+}
+
+/**
+ * Writes a setting's value with all that is nested in it, as Python's `str` does: `{'a': ['b']}`.
+ *
+ * @param {any} value
+ * @param {Set<object>} seen The objects that are already written, since one may contain itself.
+ * @returns {string}
+ */
+function toLiteral(value, seen) {
+  if (typeof value === 'string') return `'${value}'`
+  if (!isObject(value)) return String(value)
+  if (seen.has(value)) return '...'
+  seen.add(value)
+
+  if (Array.isArray(value)) return `[${value.map((item) => toLiteral(item, seen)).join(', ')}]`
+  // An object such as a `URL` or a `Buffer` has a text of its own.
+  const ownText = typeof value.toString === 'function' ? String(value) : undefined
+  if (ownText !== undefined && !ownText.startsWith('[object ')) return ownText
+
+  const fields = (value instanceof Map ? [...value] : entries(value))
+    .filter(([, field]) => field !== undefined)
+    .map(([name, field]) => `'${name}': ${toLiteral(field, seen)}`)
+  return `{${fields.join(', ')}}`
 }
 
 module.exports = {

@@ -250,6 +250,7 @@ export interface Settings {
   versionNote: string | null
   likeVersionNote: string | null
   condition: string | null
+  likeCondition: string | null
 }
 
 /** Finds the keys that are on more than one partition of a topic. */

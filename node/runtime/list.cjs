@@ -21,16 +21,24 @@ function list(values, copyItem = copyKey) {
 }
 
 /**
+ * Returns whether a value is a `Uint8Array`, such as a `Buffer`. Unlike `instanceof`, the tag also
+ * identifies an array from another realm, such as a `vm` context.
+ *
+ * @param {unknown} value
+ * @returns {value is Uint8Array}
+ */
+function isBytes(value) {
+  return ArrayBuffer.isView(value) && Reflect.get(value, Symbol.toStringTag) === 'Uint8Array'
+}
+
+/**
  * Copies a key that is a `Uint8Array`, and returns any other key unchanged.
  *
  * @param {any} key
  */
 function copyKey(key) {
-  // Unlike `instanceof`, the tag also identifies an array from another realm, such as a `vm`
-  // context.
-  const isBytes = ArrayBuffer.isView(key) && Reflect.get(key, Symbol.toStringTag) === 'Uint8Array'
   // A detached array has length 0. It is not copied, so that the native module can reject it.
-  return isBytes && key.byteLength > 0 ? new Uint8Array(/** @type {Uint8Array} */ (key)) : key
+  return isBytes(key) && key.byteLength > 0 ? new Uint8Array(key) : key
 }
 
 /**
@@ -45,4 +53,4 @@ function copyRecord(record) {
   return 'key' in record ? { key: copyKey(key), partition, offset, timestamp, value } : record
 }
 
-module.exports = { copyRecord, list }
+module.exports = { copyRecord, isBytes, list }

@@ -693,6 +693,11 @@ export interface Identified {
   /** The version of the JSON format. */
   readonly schema: number;
   /**
+   * Whether one known partitioner explains the topic, and the topic has no fault. Null if there are
+   * too few or too many keys to tell, or if records could not be read.
+   */
+  readonly passed: boolean | null;
+  /**
    * The partitioner that new producers should match, as a name that every function accepts. If the
    * producers disagree, it is the one that the fixes set. Null if none is known.
    */
@@ -1045,8 +1050,8 @@ export interface Verified {
   readonly keys: number;
   /**
    * Whether the number of wrong records is within the limit. Null if too few keys were checked, if
-   * records could not be read, if a dump shows decoded keys, or if a history without times allows a
-   * stale partition count.
+   * records could not be read, if the keys seem to be decoded, or if a history without times allows
+   * a stale partition count.
    */
   readonly passed: boolean | null;
   /**
@@ -1080,6 +1085,16 @@ export interface Verified {
   readonly twoSpellings: TwoEncodings[];
   /** True if `keys` is an estimate, because there were too many keys; otherwise absent. */
   readonly keysEstimated?: boolean;
+  /**
+   * The number of records before `since`, which were left out. Absent without `since`, and for a
+   * live topic, whose older records are not read.
+   */
+  readonly olderRecords?: number | null;
+  /**
+   * The key format to check again with, such as long, if `passed` is null because the keys seem to
+   * have been decoded to text; otherwise absent.
+   */
+  readonly suggestedKeyFormat?: string | null;
   /**
    * True if `wrong_records` is a lower bound, because a dead-letter topic without headers has too
    * many keys; otherwise absent.
@@ -1267,6 +1282,11 @@ export interface Comparison {
 export interface Compared {
   /** The version of the JSON format. */
   readonly schema: number;
+  /**
+   * Whether all topics are co-partitioned with the first. Null if no comparison failed, but one
+   * could not be decided.
+   */
+  readonly passed: boolean | null;
   /** The topics, in the given order. */
   readonly topics: ComparedTopic[];
   /** The first topic, compared with each of the others. */
@@ -1625,6 +1645,12 @@ export interface ProducerScope {
 export interface CheckedConfig {
   /** The version of the JSON format. */
   readonly schema: number;
+  /**
+   * Whether keys go to the same partitions as with the target partitioner, and no setting is
+   * ignored, refused or deprecated. Null if the selected partitioner is unknown. Unlike this field,
+   * the CLI's exit status does not depend on the target partitioner.
+   */
+  readonly passed: boolean | null;
   /** The client's name. */
   readonly client: string;
   /** The client version that was requested; null means the current version. */
@@ -1713,6 +1739,8 @@ export interface PartitionerAnswer {
    * Whether the partition is valid only if the key is that other input, such as a database name.
    */
   readonly isAssumed: boolean;
+  /** @deprecated Use `nullKey`. */
+  readonly missingKey: string;
 }
 
 /** Two rules that give every key the same partition with this partition count. */

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import copartition from 'copartition'
-import { vectors } from './checkout.mjs'
+import { requireDev, vectors } from './checkout.mjs'
 
 const {
   checkConfig,
@@ -44,24 +44,25 @@ const bytes = (hex) => (hex === null ? null : Buffer.from(hex, 'hex'))
 const sampleRows = (sample) =>
   read(`samples/${sample}.ndjson`).split('\n').filter(Boolean).map((line) => JSON.parse(line))
 
-function columns(sample, names) {
+function columns(sample, names, toKey) {
   const rows = sampleRows(sample)
   const of = names.map((name) => [name, rows.map(fields[name])])
-  return { keys: rows.map(({ key }) => bytes(key)), ...Object.fromEntries(of) }
+  return { keys: rows.map(({ key }) => toKey(key)), ...Object.fromEntries(of) }
 }
 
 const camelCase = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase())
 
 /** The case's answer by this package. */
-function answer({ function: name, samples, columns: names, arguments: given }) {
+function answer({ function: name, samples, columns: names, arguments: given, text_keys: isText }) {
+  const toKey = isText ? String : bytes
   const options = Object.fromEntries(
     Object.entries(given).map(([name, value]) => [camelCase(name), value]),
   )
   const { partitions, partitioner, ...more } = options
-  const [first] = samples.map((sample) => columns(sample, names))
+  const [first] = samples.map((sample) => columns(sample, names, toKey))
   const { keys, observed, ...log } = first ?? {}
   const { events, ...chosen } = more
-  if (more.only) more.only = more.only.map(bytes)
+  if (more.only) more.only = more.only.map(toKey)
   switch (name) {
     case 'identify':
     case 'split_keys':
@@ -71,11 +72,16 @@ function answer({ function: name, samples, columns: names, arguments: given }) {
     case 'spread':
       return spread(keys, partitions, partitioner, { observed, ...log, ...more })
     case 'compare': {
+      const { keyFormat, ...limits } = more
       const topic = (sample, at) => {
-        const { keys, observed } = columns(sample, names)
-        return { name: `${sample}.ndjson`, keys, observed, partitions: partitions[at] }
+        const records = columns(sample, names, toKey)
+        return { name: `${sample}.ndjson`, ...records, keyFormat, partitions: partitions[at] }
       }
-      return compare(samples.map(topic), more)
+      return compare(samples.map(topic), limits)
+    }
+    case 'explain': {
+      const { key: value, ...rest } = more
+      return explain(value, partitions, rest)
     }
     case 'plan':
       return plan({ ...first, ...options })
@@ -114,11 +120,60 @@ const rounded = (document) => (isNative ? document : JSON.parse(JSON.stringify(d
 
 test("every answer is the same as the command's document", () => {
   for (const it of cases) {
+    if (it.error) {
+      assert.throws(() => answer(it), (error) => error.message.includes(it.error), it.name)
+      continue
+    }
     const expected = named(JSON.parse(read(`expected/${it.name}.json`)), it.without)
     assert.deepEqual(rounded(named(answer(it), it.without)), rounded(expected), it.name)
   }
-  assert.ok(cases.length >= 30, `only ${cases.length} cases`)
-  assert.equal(new Set(cases.map((it) => it.function)).size, 10)
+  assert.ok(cases.length >= 60, `only ${cases.length} cases`)
+  assert.equal(new Set(cases.map((it) => it.function)).size, 11)
+})
+
+test('since is an error for rows of kcat -J, until their times are passed', () => {
+  const rows = keys.map((key, at) => ({ key, partition: (java[at] + 1) % 12, ts: Date.now() }))
+  const message = /a record has no timestamp.*pass the option timestamps/
+  assert.throws(() => verify(rows, 12, { since: '1h' }), { code: 'input', message })
+  const timestamps = rows.map((row) => row.ts)
+  assert.equal(verify(rows, 12, { since: '1h', timestamps }).wrongRecords, 40)
+})
+
+test('only text keys may be decoded, and the suggested format passes', () => {
+  const { Binary, Utf8, vectorFromArray } = requireDev('apache-arrow')
+  const { keys, observed } = columns('digits', ['observed'], String)
+  const buffers = keys.map((text) => Buffer.from(text))
+  for (const column of [keys, vectorFromArray(keys), vectorFromArray(keys, new Utf8())]) {
+    const { passed, suggestedKeyFormat: keyFormat } = verify(column, observed, 12)
+    assert.equal(passed, null)
+    assert.equal(verify(column, observed, 12, { keyFormat }).passed, true)
+  }
+  for (const column of [buffers, vectorFromArray(buffers, new Binary())]) {
+    assert.equal(verify(column, observed, 12).passed, false)
+  }
+})
+
+test('the bytes of a field are its key', () => {
+  for (const kind of [Buffer, Uint8Array]) {
+    const events = Array.from({ length: 5000 }, (_, n) => ({ id: kind.from(key.long(n % 1000)) }))
+    const [found] = chooseKey(events).keys
+    assert.deepEqual([found.fields, found.distinctKeys], [['id'], 1000])
+    assert.match(found.keyHex, /^0{13}[0-3]..$/)
+  }
+})
+
+test('a partitioner is found in any nested object', () => {
+  const producer = { createPartitioner: () => () => 0 }
+  class Config {
+    createPartitioner = producer.createPartitioner
+    self = this
+  }
+  const bare = Object.assign(Object.create(null), producer)
+  for (const nested of [producer, [producer], new Map(Object.entries(producer)), new Config(), bare]) {
+    assert.equal(checkConfig('kafkajs', { producer: nested }).passed, null)
+  }
+  const harmless = { retry: { retries: 3 }, producer: { createPartitioner: undefined } }
+  assert.equal(checkConfig('kafkajs', harmless).passed, true)
 })
 
 test('splitKeys does not pass without records, or with ids in two encodings', () => {
@@ -329,7 +384,7 @@ test('the error for an invalid value has its index', () => {
     [() => chooseKey([{ a: 1 }], 6, { keys: [5] }), 'key_type', /^keys\[0\] must be/],
     [() => splitKeys([{ id: 'a', partition: 1 }], 6), 'key_type', /^records must have a key, got one with id,partition$/],
     [() => identify([{ key: 'a', partition: 1 }], '6'), 'partition_count', /^partition count must be an integer .* got a string$/],
-    [() => chooseKey([{ a: 'x' }], 6, { weight: 'a' }), 'input', /integer, got x$/],
+    [() => chooseKey([{ a: 'x' }], 6, { weight: 'a' }), 'input', /integer from 0 to \d+, got x$/],
     [() => keysFor(6, 'java', { each: 0 }), 'key_range', /^each must be an integer from 1 to/],
     [() => plan({ partitions: 6 }), 'input', /^to or toPartitioner must be given$/],
     [() => keysFor(6, 'java', { partition: 6 }), 'input', /below 6|6/],

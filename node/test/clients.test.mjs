@@ -74,6 +74,7 @@ test('a setting is found', () => {
     nullKeyDiffers: ['sticky', 'built_in'],
     versionNote: null,
     likeVersionNote: null,
+    likeCondition: null,
   })
   assert.equal(settings('kafkajs', 'materialize').dropIn, null)
   assert.deepEqual(settings('sarama', 'librdkafka').emptyKeyDiffers, ['hashed', 'sticky'])
@@ -97,6 +98,7 @@ test('without a setting there is a hook', () => {
     nullKeyDiffers: null,
     versionNote: null,
     likeVersionNote: null,
+    likeCondition: null,
     condition: null,
   })
   assert.equal(settings('telegraf', 'java').hook, null)
@@ -129,4 +131,9 @@ test('names are text', () => {
     })
   }
   assert.throws(() => settings('java', 'jaba'), { code: 'unknown_partitioner' })
+})
+
+test('settings have the condition of the other client', () => {
+  assert.match(settings('kafkajs', 'faststream.kafka').likeCondition, /publish_batch/)
+  assert.equal(settings('kafkajs', 'java').likeCondition, null)
 })

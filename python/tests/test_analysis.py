@@ -1,5 +1,6 @@
 """Tests the analysis: the same answers as the command, from any iterables."""
 
+import inspect
 import itertools
 import json
 import math
@@ -19,7 +20,9 @@ import copartition
 from copartition.results import Identified
 
 FOLDER = Path(__file__).parents[2] / "tests" / "analysis"
-TABLE = json.loads((FOLDER / "cases.json").read_text("utf-8"))["cases"]
+CASES = json.loads((FOLDER / "cases.json").read_text("utf-8"))["cases"]
+TABLE = [case for case in CASES if "error" not in case]
+ERRORS = {case["name"]: case for case in CASES if "error" in case}
 BY_NAME: dict[str, dict[str, Any]] = {case["name"]: case for case in TABLE}
 
 FIELDS = {
@@ -39,10 +42,10 @@ def sample_rows(sample: str) -> list[dict[str, Any]]:
     return [json.loads(line) for line in lines]
 
 
-def columns(sample: str, names: list[str]) -> dict[str, list[Any]]:
+def columns(sample: str, names: list[str], to_key: Callable[[str], Any]) -> dict[str, list[Any]]:
     rows = sample_rows(sample)
     read: dict[str, list[Any]] = {
-        "keys": [None if row["key"] is None else bytes.fromhex(row["key"]) for row in rows]
+        "keys": [None if row["key"] is None else to_key(row["key"]) for row in rows]
     }
     for name in names:
         if name == "tombstones":
@@ -55,18 +58,20 @@ def columns(sample: str, names: list[str]) -> dict[str, list[Any]]:
 def answer(case: dict[str, Any]) -> Any:
     arguments = dict(case["arguments"])
     function: Callable[..., Any] = getattr(copartition, case["function"])
-    read = [columns(sample, case["columns"]) for sample in case["samples"]]
+    to_key: Callable[[str], Any] = str if case.get("text_keys") else bytes.fromhex
+    read = [columns(sample, case["columns"], to_key) for sample in case["samples"]]
     if case["function"] == "compare":
         counts = arguments.pop("partitions")
+        key_format = arguments.pop("key_format", None)
         topics = [
-            copartition.Topic(f"{name}.ndjson", it["keys"], it["observed"], n)
+            copartition.Topic(f"{name}.ndjson", partitions=n, key_format=key_format, **it)
             for name, it, n in zip(case["samples"], read, counts, strict=True)
         ]
         return function(*topics, **arguments)
     if "events" in arguments:
         arguments["events"] = sample_rows(arguments["events"])
     if "only" in arguments:
-        arguments["only"] = map(bytes.fromhex, arguments["only"])
+        arguments["only"] = map(to_key, arguments["only"])
     return function(**(read[0] if read else {}), **arguments)
 
 
@@ -82,14 +87,85 @@ def without(names: list[str], document: Any) -> Any:
 def test_an_answer_is_the_commands_document(name: str, cases: Counter[str]) -> None:
     case = BY_NAME[name]
     expected = json.loads((FOLDER / "expected" / f"{name}.json").read_text("utf-8"))
-    came = answer(case).to_dict()
+    result = answer(case)
+    assert bool(result) is (expected.get("passed", True) is True)
+    came = result.to_dict()
     assert without(case["without"], came) == without(case["without"], expected)
     cases["analysis documents"] += 1
 
 
+@pytest.mark.parametrize("name", ERRORS)
+def test_an_error_is_the_commands_error(name: str) -> None:
+    with pytest.raises((copartition.Error, copartition.KeyTypeError)) as raised:
+        answer(ERRORS[name])
+    assert ERRORS[name]["error"] in str(raised.value)
+
+
 def test_the_table_was_read() -> None:
-    assert len(BY_NAME) == len(TABLE) >= 30
-    assert len({case["function"] for case in TABLE}) == 10
+    assert len(BY_NAME) == len(TABLE) >= 60
+    assert len({case["function"] for case in TABLE}) == 11
+
+
+def options_of(case: dict[str, Any]) -> set[str]:
+    return {*case["arguments"], *case["columns"], *(["keys"] if case["samples"] else [])}
+
+
+@pytest.mark.parametrize("function", sorted({case["function"] for case in TABLE}))
+def test_every_option_has_a_usual_case_and_a_boundary_case(function: str) -> None:
+    options = set(inspect.signature(getattr(copartition, function)).parameters)
+    if function == "compare":
+        options |= set(inspect.signature(copartition.Topic).parameters)
+        options -= {"a", "b", "more", "name"}
+    usual = {
+        option
+        for case in TABLE
+        if case["function"] == function
+        for option in options_of(case) - set(case.get("boundary", []))
+    }
+    assert options - usual == set()
+    at_boundary = {
+        option for case in CASES for option in options_of(case) & set(case.get("boundary", []))
+    }
+    assert options - at_boundary == set()
+
+
+@pytest.mark.parametrize("option", ["since", "history", "tombstones"])
+def test_every_option_that_needs_timestamps_has_a_case_without_them(option: str) -> None:
+    assert any(options_of(case) & {option, "timestamps"} == {option} for case in CASES)
+
+
+def test_only_text_keys_may_be_decoded_and_the_suggested_format_passes() -> None:
+    rows = sample_rows("digits")
+    keys, observed = [row["key"] for row in rows], [row["partition"] for row in rows]
+    found = copartition.verify(keys, observed, 12)
+    assert (found.passed, found.suggested_key_format) == (None, "long")
+    assert str(found).endswith('; pass key_format="long"')
+    assert "Stop all producers" not in found.report
+    assert copartition.verify(keys, observed, 12, key_format="long")
+    assert copartition.verify(map(str.encode, keys), observed, 12).passed is False
+    late = copartition.verify([None] * 20_000 + keys, [0] * 20_000 + observed, 12)
+    assert late.suggested_key_format == "long"
+
+
+@pytest.mark.parametrize("kind", [bytes, bytearray, memoryview])
+def test_the_bytes_of_a_field_are_its_key(kind: Any) -> None:
+    ids = [number.to_bytes(8) for number in range(1000)] * 5
+    [found] = copartition.choose_key({"user": {"id": kind(value)}} for value in ids).keys
+    assert (found.fields, found.distinct_keys) == (["user.id"], 1000)
+    assert found.key_bytes in ids
+
+
+def test_an_event_without_the_weight_of_the_others_counts_once() -> None:
+    events = [{"id": 1}] * 20_000 + [{"id": 2, "count": 5}]
+    assert copartition.choose_key(events, weight="count").records == 20_005
+
+
+@pytest.mark.parametrize("name", ["identify_one", "compare_key_format", "check_config_default"])
+def test_a_stored_result_without_passed_keeps_its_truth_value(name: str) -> None:
+    found = answer(BY_NAME[name])
+    del found._given["passed"]
+    stored = pickle.loads(pickle.dumps(found))
+    assert (bool(stored), stored.passed) == (True, None)
 
 
 @pytest.mark.parametrize("name", BY_NAME)
@@ -347,7 +423,7 @@ LISTS: dict[str, Any] = {"keys": ["a", "b"], "observed": [1, 2], "partitions": 6
             {"offsets": [1, 1 << 63]},
             copartition.Error,
             "key_range",
-            "offsets[1] must be an integer from 0 to 9223372036854775807, got"
+            "offsets[1] must be an integer from -9223372036854775808 to 9223372036854775807, got"
             " 9223372036854775808",
         ),
         (
@@ -410,12 +486,13 @@ def test_events_are_dictionaries_or_columns_of_any_values() -> None:
     ("events", "asked", "text"),
     [
         ("a", {}, 'events[0]: event must be an object of fields, got "a"'),
+        ([b"{}"], {}, "events[0]: event must be an object of fields, got bytes"),
         ([{"a": 1}], {"keys": ["b"]}, "events: there is no field b; the fields are: a"),
         ([{"a": 1}], {"entity": "b"}, "events: there is no field b; the fields are: a"),
         (
             [{"a": "x"}],
             {"weight": "a"},
-            "events[0]: weight in field a must be a non-negative integer, got x",
+            "events[0]: weight in field a must be an integer from 0 to 18446744073709551615, got x",
         ),
     ],
 )

@@ -109,7 +109,7 @@ def test_records_are_shown_by_their_fields() -> None:
     assert repr(settings) == (
         "Settings(client='telegraf', version=None, like='java', possible=False, written=None, "
         "since=None, partitioner=None, hook=None, drop_in=None, empty_key_differs=None, "
-        "null_key_differs=None, version_note=None, like_version_note=None, condition=None)"
+        "null_key_differs=None, version_note=None, like_version_note=None, condition=None, like_condition=None)"
     )
     for info in copartition.clients():
         assert repr(info).startswith(f"ClientInfo(client={info.client!r}, since={info.since!r}, ")
@@ -137,3 +137,10 @@ def test_names_are_text() -> None:
     with pytest.raises(copartition.Error) as unknown:
         copartition.settings("java", "jaba")
     assert unknown.value.code == "unknown_partitioner"
+
+
+def test_settings_have_the_condition_of_the_other_client() -> None:
+    found = copartition.settings("kafkajs", like="faststream.kafka")
+    assert "publish_batch" in (found.like_condition or "")
+    assert pickle.loads(pickle.dumps(found)) == found
+    assert copartition.settings("kafkajs", like="java").like_condition is None

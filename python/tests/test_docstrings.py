@@ -80,7 +80,7 @@ def test_readme_examples_print_what_they_show() -> None:
 
 def test_every_public_name_is_covered() -> None:
     assert len(PUBLIC) == 31 + 3 + 21 + 8
-    assert len(MEMBERS) == 57 + 4 + 8 + 3 + 4
+    assert len(MEMBERS) == 58 + 4 + 8 + 3 + 4
     assert copartition.__all__ == sorted(copartition.__all__)
     for name in ("partition", "Partitioner", "group_partition", "key.int", "assign.RoundRobin"):
         assert inspect.signature(PUBLIC[name])  # type: ignore[arg-type]

@@ -110,7 +110,9 @@ assert_type((str(found), found.report), tuple[str, str])
 assert_type(found.parts[0].labels, dict[str, int])
 assert_type(found.parts[0].candidates[0].usage, str | None)
 assert_type(copartition.split_keys(iter(["user-3"]), [5], 6).split[0:], list[results.SplitKey])
-checked = copartition.verify(["user-3"], [5], 6, "java", since=0, max_mismatch="1%", only=[b"a"])
+checked = copartition.verify(
+    ["user-3"], [5], 6, "java", timestamps=[1], since=0, max_mismatch="1%", only=[b"a"]
+)
 assert_type(checked, results.Verified)
 assert_type((checked.passed, checked.partitions), tuple[bool | None, list[int]])
 topics = [copartition.Topic(name, ["user-3"], [5], 6) for name in ("orders", "payments")]

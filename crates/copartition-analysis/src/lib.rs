@@ -102,8 +102,9 @@ use copartition_message::{error, secret};
 pub use analysis::Analysis;
 pub use answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 pub use arguments::{
-    MemorySize, MismatchLimit, PartitionCountPeriod, check_period, format_timestamp,
-    parse_timestamp, parse_timestamp_or_age, parse_unsigned, set_clock, zero_fraction_separator,
+    MemorySize, MismatchLimit, PartitionCountPeriod, check_period, epoch_to_millis,
+    format_timestamp, parse_timestamp, parse_timestamp_or_age, parse_unsigned, set_clock,
+    zero_fraction_separator,
 };
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,

@@ -42,7 +42,6 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
 
     let mut topics = Vec::new();
     let mut summary = ReadSummary::default();
-    summary.coverage.is_comparison = true;
     for input in args.inputs.open(args.report.display.redact)? {
         let mut topic = TopicToCompare {
             input: input.full_name.clone(),
@@ -52,7 +51,6 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
         let key_origin = input.read(|source| {
             topic.read_source(source)?;
             summary.skip_log.add(source);
-            summary.coverage.merge(source.info().coverage());
             Ok(())
         })?;
         summary.context.key_origin = summary.context.key_origin.max(key_origin);

@@ -21,6 +21,7 @@ use std::sync::atomic::AtomicBool;
 
 use clap::Args;
 use copartition::PartitionCount;
+use copartition::key::KeyFormat;
 use copartition_analysis::InputContext;
 use copartition_analysis::records::{Coverage, LabelSource, RecordFilter, RecordSource};
 use copartition_analysis::report::{shell_quote, shell_quote_path};
@@ -119,6 +120,11 @@ impl InputArgs {
         self.partitions.as_deref().map(parse_partition_count).transpose()
     }
 
+    /// Returns the value of `--key-format`.
+    pub(crate) fn key_format(&self) -> Option<KeyFormat> {
+        self.file.key_format
+    }
+
     /// Returns whether `--sample` is set, which reads equally many records from each partition.
     pub(crate) fn is_record_sample(&self) -> bool {
         self.live.broker.is_record_sample()
@@ -184,9 +190,10 @@ impl OpenInput<'_> {
         Self { purpose, ..self }
     }
 
-    /// Returns the time of `--since`, in milliseconds since 1970.
-    pub(crate) fn since(&self) -> Option<i64> {
-        self.filter.since
+    /// Returns the time of `--since` for an analysis that applies it itself, and no longer filters
+    /// the records by it.
+    pub(crate) fn take_since(&mut self) -> Option<i64> {
+        self.filter.since.take()
     }
 
     /// Calls `consume` with the live topic or with each file in turn, and prints the files'

@@ -115,6 +115,8 @@ impl Output {
         stdout_status?;
         page_status?;
 
+        // A check's status already allows for the coverage, but that of `spread`, `plan` or `find`
+        // does not.
         self.finish(coverage.adjust_status(result.status()), &report, args.format())
     }
 

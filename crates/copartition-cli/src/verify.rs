@@ -6,6 +6,7 @@ use std::ffi::{OsStr, OsString};
 use std::fs::File;
 
 use clap::Args;
+use copartition::key::KeyFormat;
 use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
 use copartition_analysis::records::Batch;
 use copartition_analysis::{Analysis, MismatchLimit, VerifyOptions};
@@ -53,7 +54,7 @@ pub(crate) struct VerifyArgs {
     #[arg(long, value_name = "COUNTS")]
     pub(crate) history: Option<String>,
     /// Check only the keys in this file, which contains the output of `probe-keys` or one key per
-    /// line
+    /// line. --key-format applies to it too
     #[arg(long, value_name = "FILE")]
     pub(crate) keys: Option<OsString>,
     #[command(flatten)]
@@ -63,12 +64,13 @@ pub(crate) struct VerifyArgs {
 pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let resolved = args.partitioner.resolve()?;
-    let only_keys = args.keys.as_deref().map(read_key_set).transpose()?;
-    let input = args.input.open()?;
+    let only_keys =
+        args.keys.as_deref().map(|path| read_key_set(path, args.input.key_format())).transpose()?;
+    let mut input = args.input.open()?;
     let options = VerifyOptions {
         partitioner: Some(resolved),
         history: args.history.clone(),
-        since: input.since(),
+        since: input.take_since(),
         only_keys,
         max_mismatch: Some(args.max_mismatch),
         min_keys: args.min_keys,
@@ -95,12 +97,19 @@ pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
 
 /// Reads the distinct keys in the file of `--keys`, such as the NDJSON that `probe-keys` prints or
 /// one key per line. Fails if they need more than [`DEFAULT_KEY_MEMORY`].
-fn read_key_set(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
+fn read_key_set(path: &OsStr, format: Option<KeyFormat>) -> CliResult<HashSet<Vec<u8>>> {
     let name = path.to_string_lossy();
     let file = File::open(path).map_err(|error| CliError::Message(format!("{name}: {error}")))?;
     // If the file's extension names a format with fields, the keys are in the field `key`.
     let has_fields = InputFormat::from_file_name(&name).is_some();
+    // Hex and base64 describe a dump and not a serializer, so the list may still be plain text.
+    let (serializer, encoding) = match format {
+        Some(KeyFormat::Hex | KeyFormat::Base64) => (None, format),
+        _ => (format, None),
+    };
     let options = ReadOptions {
+        key_format: serializer.unwrap_or_default(),
+        is_key_format_explicit: format.is_some(),
         key_field: has_fields.then(|| "key".into()),
         purpose: ReadPurpose::EachKey,
         is_file: true,
@@ -130,7 +139,25 @@ fn read_key_set(path: &OsStr) -> CliResult<HashSet<Vec<u8>>> {
     for line in note.into_iter().chain(source.info().warnings) {
         print_note(&line);
     }
-    Ok(keys)
+
+    let Some(encoding) = encoding else { return Ok(keys) };
+    Ok(decode_keys(&keys, encoding).unwrap_or_else(|| {
+        print_note(&format!(
+            "{name}: not every key is in {}, so all are read as text",
+            encoding.name()
+        ));
+        keys
+    }))
+}
+
+/// Decodes keys in hex or base64. Returns `None` if one is invalid, as the keys of `probe-keys` are.
+fn decode_keys(keys: &HashSet<Vec<u8>>, encoding: KeyFormat) -> Option<HashSet<Vec<u8>>> {
+    let decode = |text: &Vec<u8>| {
+        let mut key = Vec::new();
+        encoding.encode(text, &mut key).ok()?;
+        Some(key)
+    };
+    keys.iter().map(decode).collect()
 }
 
 const EXAMPLES: &str = r"Examples:

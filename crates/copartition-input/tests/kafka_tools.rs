@@ -495,12 +495,14 @@ fn explicit_fields_give_the_offset_timestamp_and_value() -> Result<()> {
     for (row, expected) in [
         ("a,0,0,2026-01,x", format!("{requirement} \"2026-01\"")),
         ("a,0,0,12.5,x", format!("{requirement} \"12.5\"")),
-        ("a,0,-1,1,x", format!("{offset} \"-1\"")),
+        ("a,0,-x,1,x", format!("{offset} \"-x\"")),
         ("a,0,9223372036854775808,1,x", format!("{offset} \"9223372036854775808\"")),
     ] {
         let input = format!("k,p,o,t,v\n{row}\n");
         assert_eq!(read_error(InputFormat::Csv, input.as_bytes(), &options), expected);
     }
+    let negative_offset = read(InputFormat::Csv, b"k,p,o,t,v\na,0,-1,1,x\n", &options)?;
+    assert_eq!(negative_offset.records[0].1.offset, None);
     let without_value_field =
         read(InputFormat::Ndjson, b"{\"k\":\"a\",\"p\":1,\"o\":1,\"t\":1,\"w\":1}\n", &options)?;
     assert_eq!(without_value_field.warnings, ["in: no record has a field v"]);

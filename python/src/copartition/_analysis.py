@@ -58,9 +58,6 @@ KeyFormat: TypeAlias = Literal[
     "kafkajs-number",
 ]
 
-# The results that are false unless the command would exit with 0.
-CHECKS = (CheckedConfig, Compared, Identified, SplitKeys, Verified)
-
 AnyAnswer = TypeVar("AnyAnswer", bound=Answer)
 
 
@@ -119,9 +116,9 @@ def identify(
     `key_format` is how texts and whole numbers become key bytes, as on the command line: `int`,
     `long`, `hex`, ...; numbers need one. `weights`: how many records each one stands for. `labels`:
     what to group records by, such as a header; each part of the answer has the counts. `offsets`:
-    the record's offset in its partition. `timestamps`: milliseconds since 1970, or a column of
-    times of pandas, Polars, pyarrow or NumPy. `tombstones`: whether it has no value. `None` means
-    unknown.
+    the record's offset in its partition. `timestamps`: seconds, milliseconds, microseconds or
+    nanoseconds since 1970, or a column of times of pandas, Polars, pyarrow or NumPy. `tombstones`:
+    whether it has no value. `None` means unknown, and so does a negative offset or timestamp.
 
     `key_memory` limits the memory for keys, like the CLI's `--key-memory`: a number of bytes, or
     text such as `'1G'`. The default is 64 MiB here and in `verify`, and otherwise 256 MiB.
@@ -196,8 +193,9 @@ def verify(
 ) -> Verified:
     """Checks whether records are where a partitioner puts them.
 
-    `passed` is `True`, `False`, or `None` if too few keys were checked. `since` ignores older
-    records: a `datetime` with a time zone, milliseconds since 1970, or text like
+    `passed` is `True`, `False`, or `None` if too few keys were checked or text keys seem to need a
+    `key_format`. `since` ignores older records, so each record needs one of the `timestamps`. It
+    is a `datetime` with a time zone, a number like those of `timestamps`, or text like
     `'2026-11-30T02:10:08Z'`. `key_format` and `weights` are as for `identify`. `history` has the
     partition counts that the topic had, the oldest first: `'12,24@TIME'`. `only` are the keys to
     check; default all. `max_mismatch` is how many records may be on a wrong partition: a number, or
@@ -466,11 +464,9 @@ def written(value: object) -> str:
 
 def answer(kind: type[AnyAnswer], given: Reported) -> AnyAnswer:
     """Makes an answer from its JSON and its report."""
-    text, report, passed = given
+    text, report = given
     document = json.loads(text)
-    if kind is CheckedConfig and document["like"]:
-        passed = passed and document["like"]["same_keys"]
-    return kind(document, report, passed or kind not in CHECKS)
+    return kind(document, report, bool(document.get("passed", True)))
 
 
 def columns(

@@ -20,6 +20,11 @@ Events: TypeAlias = Frame | Mapping[str, Any] | Iterable[Mapping[str, Any]]
 # How many rows of a table become Python objects at once.
 ROWS = 10_000
 
+BYTES_TYPES = (bytes, bytearray, memoryview)
+
+# The analysis reads an object with this field as the bytes whose hex it holds.
+BYTES_TAG = "\0hex"
+
 
 def json_events(events: Events) -> Iterator[str]:
     """Writes each event as JSON."""
@@ -55,9 +60,9 @@ def known(value: Any) -> Any:
 def is_known(value: object) -> bool:
     if isinstance(value, float):
         return math.isfinite(value)
-    return isinstance(value, (str, bytes, Mapping)) or not isinstance(value, Iterable)
+    return isinstance(value, (str, BYTES_TYPES, Mapping)) or not isinstance(value, Iterable)
 
 
-def text(value: object) -> str:
+def text(value: object) -> str | dict[str, str]:
     """Writes values for which JSON has no type, such as a time or a UUID."""
-    return value.decode(errors="replace") if isinstance(value, bytes) else str(value)
+    return {BYTES_TAG: value.hex()} if isinstance(value, BYTES_TYPES) else str(value)

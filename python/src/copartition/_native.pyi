@@ -688,6 +688,11 @@ class Settings:
         setting is enough. Without a setting, it is the condition of `drop_in`.
         """
     @property
+    def like_condition(self) -> str | None:
+        """What must be true for the other client to use the partitioner `like`, as the words after
+        "only if"; `None` if nothing else is needed.
+        """
+    @property
     def like_version_note(self) -> str | None:
         """A warning like `version_note`, about a version in the name that was passed as `like`."""
     def __eq__(self, other: object, /) -> bool: ...
@@ -843,7 +848,7 @@ def settings(client: str, like: str) -> Settings:
 # Only for copartition._analysis: these functions take arguments as mappings, and return JSON and a
 # report: a sentence, text, a part of a page and a page.
 _Asked: TypeAlias = Mapping[str, object]
-_Reported: TypeAlias = tuple[str, tuple[str, str, str, str], bool]
+_Reported: TypeAlias = tuple[str, tuple[str, str, str, str]]
 _Topics: TypeAlias = list[tuple[str, _Asked, SupportsIndex]]
 
 def compare(topics: _Topics, asked: _Asked) -> _Reported:

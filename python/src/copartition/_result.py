@@ -75,8 +75,7 @@ class Answer(Result):
         """Whether a check passed, so that `assert copartition.verify(...)` means what it says.
 
         The results of `verify`, `compare`, `split_keys`, `identify` and `check_config` are true only
-        if the command would exit with 0: "cannot tell" is false. That of `check_config` is also false
-        if keys go to other partitions than with `like`. All other results are true.
+        if their `passed` is `True`: "cannot tell" is false. All other results are true.
 
         >>> bool(copartition.verify(['user-1', 'user-3'], [2, 0], 6))
         False

@@ -1237,6 +1237,13 @@ class Identified(Answer):
         return self._given["schema"]
 
     @property
+    def passed(self) -> bool | None:
+        """Whether one known partitioner explains the topic, and the topic has no fault. Null if
+        there are too few or too many keys to tell, or if records could not be read.
+        """
+        return self._given.get("passed")
+
+    @property
     def partitioner(self) -> str | None:
         """The partitioner that new producers should match, as a name that every function accepts.
         If the producers disagree, it is the one that the fixes set. Null if none is known.
@@ -1831,7 +1838,7 @@ class Verified(Answer):
     @property
     def passed(self) -> bool | None:
         """Whether the number of wrong records is within the limit. Null if too few keys were
-        checked, if records could not be read, if a dump shows decoded keys, or if a history
+        checked, if records could not be read, if the keys seem to be decoded, or if a history
         without times allows a stale partition count.
         """
         return self._given["passed"]
@@ -1893,6 +1900,20 @@ class Verified(Answer):
     def keys_estimated(self) -> bool | None:
         """True if `keys` is an estimate, because there were too many keys; otherwise absent."""
         return self._given.get("keys_estimated")
+
+    @property
+    def older_records(self) -> int | None:
+        """The number of records before `since`, which were left out. Absent without `since`, and
+        for a live topic, whose older records are not read.
+        """
+        return self._given.get("older_records")
+
+    @property
+    def suggested_key_format(self) -> str | None:
+        """The key format to check again with, such as long, if `passed` is null because the keys
+        seem to have been decoded to text; otherwise absent.
+        """
+        return self._given.get("suggested_key_format")
 
     @property
     def wrong_records_partial(self) -> bool | None:
@@ -2245,6 +2266,13 @@ class Compared(Answer):
     def schema(self) -> int:
         """The version of the JSON format."""
         return self._given["schema"]
+
+    @property
+    def passed(self) -> bool | None:
+        """Whether all topics are co-partitioned with the first. Null if no comparison failed, but
+        one could not be decided.
+        """
+        return self._given.get("passed")
 
     @property
     def topics(self) -> list[ComparedTopic]:
@@ -2877,6 +2905,14 @@ class CheckedConfig(Answer):
         return self._given["schema"]
 
     @property
+    def passed(self) -> bool | None:
+        """Whether keys go to the same partitions as with the target partitioner, and no setting is
+        ignored, refused or deprecated. Null if the selected partitioner is unknown. Unlike this
+        field, the CLI's exit status does not depend on the target partitioner.
+        """
+        return self._given.get("passed")
+
+    @property
     def client(self) -> str:
         """The client's name."""
         return self._given["client"]
@@ -3054,6 +3090,11 @@ class PartitionerAnswer(Result):
         name.
         """
         return self._given["is_assumed"]
+
+    @property
+    def missing_key(self) -> str:
+        """Deprecated: use `null_key`."""
+        return self._given["missing_key"]
 
 
 class SameHere(Result):

@@ -5,7 +5,7 @@
 
 use copartition::PartitionCount;
 
-use super::{parse_timestamp_or_age, parse_unsigned};
+use super::{is_before, parse_timestamp_or_age, parse_unsigned};
 use crate::error::Error;
 
 /// A period during which a topic had one partition count. It starts when the previous period of the
@@ -97,7 +97,7 @@ impl PartitionCountPeriod {
         let Some(time) = timestamp else {
             return history;
         };
-        let has_ended = |period: &Self| period.until.is_some_and(|until| time >= until);
+        let has_ended = |period: &Self| period.until.is_some_and(|until| !is_before(time, until));
         let ended_count = history.iter().rposition(has_ended).map_or(0, |index| index + 1);
         let (_, remaining) = history.split_at(ended_count);
 

@@ -11,7 +11,8 @@ pub use history::PartitionCountPeriod;
 pub use integer::{parse_unsigned, zero_fraction_separator};
 pub use memory_size::MemorySize;
 pub use mismatch_limit::MismatchLimit;
-pub(crate) use time::now_millis;
 pub use time::{
-    check_period, format_timestamp, parse_timestamp, parse_timestamp_or_age, set_clock,
+    check_period, epoch_to_millis, format_timestamp, parse_timestamp, parse_timestamp_or_age,
+    set_clock,
 };
+pub(crate) use time::{is_before, now_millis};

@@ -12,18 +12,18 @@ use crate::error::Error;
 const MILLIS_PER_DAY: i64 = 86_400_000;
 
 /// Parses a time option, and returns milliseconds since 1970. The text is an age, such as `90s`,
-/// `30m`, `1h` or `2d` before now, or a time that [`parse_timestamp`] accepts.
+/// `30m`, `1h` or `2d` before now, a date that [`parse_timestamp`] accepts, or an integer in
+/// any unit of [`epoch_to_millis`].
 ///
 /// # Errors
 ///
-/// Fails for any other text, and for an integer that is probably in seconds.
+/// Fails for any other text.
 ///
 /// ```
 /// use copartition_analysis::parse_timestamp_or_age;
 ///
 /// assert!(parse_timestamp_or_age("1h")? < parse_timestamp_or_age("1m")?);
-/// let message = parse_timestamp_or_age("1796004608").unwrap_err().to_string();
-/// assert!(message.contains("1796004608000"), "{message}");
+/// assert_eq!(parse_timestamp_or_age("1796004608")?, 1_796_004_608_000);
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
 pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
@@ -36,13 +36,32 @@ pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
              1970, got {text:?}"
         )));
     };
-    // Read as milliseconds, such a number would be in 1970, which is almost certainly a mistake.
-    if LIKELY_SECONDS.contains(&time) && text.bytes().all(|byte| byte.is_ascii_digit()) {
-        return Err(Error::new(format_args!(
-            "time must be in milliseconds since 1970, got seconds: write {text}000"
-        )));
+    let is_integer = text.bytes().all(|byte| byte.is_ascii_digit());
+    Ok(if is_integer { epoch_to_millis(time) } else { time })
+}
+
+/// Converts a number of seconds, milliseconds, microseconds or nanoseconds since 1970 to
+/// milliseconds. Its size shows the unit, since Kafka has no records from before 2001.
+///
+/// Seconds have 10 digits, microseconds 16 and nanoseconds 19. A number of any other size, such as
+/// a test's 1, 2 or 3, stays as it is.
+#[inline]
+pub const fn epoch_to_millis(number: i64) -> i64 {
+    match number {
+        1_000_000_000..10_000_000_000 => number * 1000,
+        1_000_000_000_000_000..10_000_000_000_000_000 => number / 1000,
+        1_000_000_000_000_000_000.. => number / 1_000_000,
+        _ => number,
     }
-    Ok(time)
+}
+
+/// Returns whether a record's timestamp is before the time of an option.
+///
+/// A live topic and `kcat -J` give timestamps as the producer set them, which may be in the wrong
+/// unit, and the user may have copied the option from such a record. So both are converted.
+#[inline]
+pub(crate) const fn is_before(timestamp: i64, limit: i64) -> bool {
+    epoch_to_millis(timestamp) < epoch_to_millis(limit)
 }
 
 /// Checks that a time range is not empty, since a check of an empty range would always pass. The
@@ -82,10 +101,6 @@ fn system_time() -> i64 {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis();
     i64::try_from(now).unwrap_or(i64::MAX)
 }
-
-/// Integers that are probably timestamps in seconds. As seconds, they cover the years 1973 to 2286;
-/// as milliseconds, they are all in 1970.
-const LIKELY_SECONDS: std::ops::Range<i64> = 100_000_000..10_000_000_000;
 
 /// Parses a duration such as `30m`, and returns it in milliseconds.
 fn parse_age_millis(text: &str) -> Option<i64> {
@@ -231,7 +246,21 @@ mod tests {
     }
 
     #[test]
-    fn ages_are_accepted_and_timestamps_in_seconds_are_rejected() -> Result<(), Error> {
+    fn only_numbers_with_10_or_16_or_19_digits_change_their_unit() {
+        for (digits, first, last) in
+            [(10, 1_000_000_000_000, 9_999_999_999_000), (16, 1_000_000_000_000, 9_999_999_999_999)]
+        {
+            let (start, end) = (10_i64.pow(digits - 1), 10_i64.pow(digits));
+            let converted = [start - 1, start, end - 1, end].map(epoch_to_millis);
+            assert_eq!(converted, [start - 1, first, last, end]);
+        }
+        let start = 10_i64.pow(18);
+        let converted = [-1, 3, start - 1, start].map(epoch_to_millis);
+        assert_eq!(converted, [-1, 3, start - 1, 1_000_000_000_000]);
+    }
+
+    #[test]
+    fn ages_are_accepted_unless_they_are_malformed() -> Result<(), Error> {
         let ages = ["3600s", "60m", "1h", "2d"].map(parse_timestamp_or_age);
         let [seconds, minutes, hour, days] = ages;
         let (hour, days) = (hour?, days?);
@@ -240,7 +269,6 @@ mod tests {
         }
         assert!((hour - days - 47 * 3_600_000).abs() < 60_000);
         for (text, expected) in [
-            ("1796004608", "got seconds: write 1796004608000"),
             ("1x", "got \"1x\""),
             ("h", "got \"h\""),
             ("-1h", "got \"-1h\""),

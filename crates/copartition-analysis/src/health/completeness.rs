@@ -1,7 +1,8 @@
 //! Turns the findings of a check, and what it could not examine, into its status.
 //!
-//! A fault that was found always counts. The absence of faults is a pass only if none can hide in
-//! what was left out. `identify`, `split-keys`, `verify` and `compare` all decide that here.
+//! A fault that was found counts, unless a dump's altered keys may have caused it. The absence of
+//! faults is a pass only if none can hide in what was left out. `identify`, `split-keys`, `verify`
+//! and `compare` all decide that here, and their field `passed` is this status.
 
 use super::{CheckCommand, FindingKind};
 use crate::records::Coverage;
@@ -29,17 +30,20 @@ impl Completeness {
         command: CheckCommand,
         findings: impl IntoIterator<Item = FindingKind>,
     ) -> Status {
+        // A dump that alters keys may itself be the reason why two topics differ.
+        if command == CheckCommand::Compare && self.coverage.lost_keys.is_some() {
+            return Status::Unknown;
+        }
         let best = if self.allows_pass(command) { Status::Passed } else { Status::Unknown };
-        Status::from_findings(command, findings).min(best)
+        self.coverage.adjust_status(Status::from_findings(command, findings).min(best))
     }
 
     fn allows_pass(&self, command: CheckCommand) -> bool {
         match command {
-            // These two describe the records that they got, even if those are a sample. Their
-            // callers report unread records, with `Coverage::adjust_status`.
+            // These two describe the records that they got, even if those are a sample.
             CheckCommand::Identify | CheckCommand::Compare => !self.has_too_many_keys(),
-            CheckCommand::SplitKeys => !self.is_missing_keys() && self.coverage.is_complete(),
-            CheckCommand::Verify => !self.may_exceed_limit && self.coverage.is_complete(),
+            CheckCommand::SplitKeys => !self.is_missing_keys(),
+            CheckCommand::Verify => !self.may_exceed_limit,
         }
     }
 

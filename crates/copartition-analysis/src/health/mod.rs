@@ -251,11 +251,6 @@ impl Health {
         self.completeness.decide(command, self.findings.iter().map(|finding| finding.kind))
     }
 
-    /// Returns whether the whole input passes, including any records that could not be read.
-    pub(crate) fn passed(&self, command: CheckCommand) -> Option<bool> {
-        self.completeness.coverage.adjust_status(self.status(command)).passed()
-    }
-
     /// Turns the results of the key form analysis into findings. `ids_in_two_spellings` and
     /// `ambiguous_schemas` look like ids under two keys, but may be different ids. Both give
     /// `SimilarKeys`, so the spellings win if there are both.

@@ -19,8 +19,8 @@ use crate::digest::{DigestSample, digest};
 use crate::error::Error;
 use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
-    Batch, Coverage, KeyTable, LabelInterner, LineError, Record, RecordMetadata, RecordSource,
-    checked_add_records, for_each_batch, partition_range_error,
+    Batch, Coverage, KeyFidelity, KeyTable, LabelInterner, LineError, Record, RecordMetadata,
+    RecordSource, checked_add_records, for_each_batch, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the copy that [`ObservedTopic::map_keys`] makes. The copy exists
@@ -193,6 +193,11 @@ impl ObservedTopic {
     /// the source's records were read.
     pub(crate) fn read_metadata(&mut self, source: &dyn RecordSource) {
         self.metadata.update_from_source(source);
+    }
+
+    /// Notes that some keys have only this fidelity, which a source may learn after its first batch.
+    pub(crate) fn lower_key_fidelity(&mut self, fidelity: KeyFidelity) {
+        self.metadata.key_fidelity = self.metadata.key_fidelity.max(fidelity);
     }
 
     /// Counts the dead letters in a batch. A caller that adds a batch's records with

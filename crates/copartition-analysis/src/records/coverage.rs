@@ -25,9 +25,6 @@ pub struct Coverage {
     pub hidden_offsets: Option<HiddenOffsets>,
     /// Whether a sample was too small to reach the end of each partition.
     pub is_missing_newest: bool,
-    /// Whether the keys of several inputs are compared with each other. This is not a gap, but it
-    /// makes `lost_keys` more serious: see `can_prove_fault`.
-    pub is_comparison: bool,
 }
 
 /// The offsets of a live topic that cannot be read while a transaction before them is open.
@@ -98,13 +95,9 @@ impl Coverage {
 
     /// Returns whether a fault in the records that were read is a fault of the topic.
     ///
-    /// That holds unless the dump has lost the original bytes of every key, or of some keys while
-    /// two inputs are compared. A dump that alters keys may itself be the reason why the inputs
-    /// differ.
+    /// That holds unless the dump has lost the original bytes of every key.
     pub(crate) fn can_prove_fault(&self) -> bool {
-        let Some(lost_keys) = self.lost_keys else { return true };
-        let has_intact_keys = lost_keys.lost_records < lost_keys.keyed_records;
-        has_intact_keys && !self.is_comparison
+        self.lost_keys.is_none_or(|lost_keys| lost_keys.lost_records < lost_keys.keyed_records)
     }
 
     /// Returns whether a scan has read enough topics to pass.

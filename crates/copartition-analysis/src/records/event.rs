@@ -5,6 +5,7 @@
 //! Each field is its name and then its value, and both are a little-endian `u32` length followed by
 //! that many bytes. [`join_key`] builds a key from the values of several fields.
 
+use copartition::key::KeyFormat;
 use serde_json::{Map, Value};
 
 use super::{Batch, RecordMetadata, RecordSource};
@@ -21,6 +22,10 @@ const MAX_EVENT_BYTES: usize = 1 << 20;
 
 /// The encoded length that stands for a null value.
 const NULL_LENGTH: u32 = u32::MAX;
+
+/// The only field of an object that stands for bytes, which JSON lacks. Its value is their hex. The
+/// Python and Node.js packages write such objects, and the NUL keeps them apart from users' fields.
+const BYTES_TAG: &str = "\0hex";
 
 /// The default separator between the values of a key that is made of several fields.
 pub const KEY_SEPARATOR: &str = ":";
@@ -128,8 +133,12 @@ fn visit_json_fields(
         path.push_str(name);
         match value {
             Value::Object(nested) => {
-                path.push('.');
-                visit_json_fields(path, nested, visit);
+                if let Some(bytes) = decode_tagged_bytes(nested) {
+                    visit(path, Some(&bytes));
+                } else {
+                    path.push('.');
+                    visit_json_fields(path, nested, visit);
+                }
             }
             Value::Array(_) => {}
             Value::Null => visit(path, None),
@@ -140,33 +149,56 @@ fn visit_json_fields(
     }
 }
 
+/// Returns the bytes that an object stands for, if it has the field [`BYTES_TAG`].
+fn decode_tagged_bytes(object: &Map<String, Value>) -> Option<Vec<u8>> {
+    let hex = object.get(BYTES_TAG)?.as_str()?;
+    let mut bytes = Vec::new();
+    KeyFormat::Hex.encode(hex.as_bytes(), &mut bytes).ok()?;
+    Some(bytes)
+}
+
 /// A source of events that wraps another source, whose keys are the texts of JSON objects.
 pub struct JsonEventSource<'a> {
     json_source: &'a mut dyn RecordSource,
     /// The name of the field that has the number of records that an event stands for.
     weight_field: Option<String>,
+    /// The line of the first event, once one was read.
+    first_line: Option<u64>,
+    /// Whether any event had the field `weight_field`.
+    has_seen_weight: bool,
     /// The buffer for the records of `json_source`.
     json_batch: Batch,
 }
 
 impl<'a> JsonEventSource<'a> {
     /// Wraps a source of JSON texts. `weight_field` names the field that has each event's weight.
+    /// An event without it counts once, but reading fails at the end if no event had it.
     pub fn new(json_source: &'a mut dyn RecordSource, weight_field: Option<String>) -> Self {
-        Self { json_source, weight_field, json_batch: Batch::new() }
+        Self {
+            json_source,
+            weight_field,
+            first_line: None,
+            has_seen_weight: false,
+            json_batch: Batch::new(),
+        }
     }
 
-    /// Appends the fields of a JSON object to `event`, and returns the event's weight.
-    fn encode_event(&self, json: &[u8], event: &mut Vec<u8>) -> Result<u64, Error> {
+    /// Appends the fields of a JSON object to `event`, and returns the event's weight if it has one.
+    fn encode_event(&self, json: &[u8], event: &mut Vec<u8>) -> Result<Option<u64>, Error> {
         let Ok(Value::Object(object)) = serde_json::from_slice(json) else {
             let text = String::from_utf8_lossy(json);
             return Err(Error::invalid_value("event must be an object of fields", text));
         };
 
+        if object.contains_key(BYTES_TAG) {
+            return Err(Error::new("event must be an object of fields, got bytes"));
+        }
+
         let start = event.len();
-        let mut weight = Ok(1);
+        let mut weight = Ok(None);
         for_each_json_field(&object, &mut |name, value| {
             if self.weight_field.as_deref() == Some(name) {
-                weight = parse_weight(name, value);
+                weight = parse_weight(name, value).map(Some);
             } else {
                 push_event_field(event, start, name.as_bytes(), value);
             }
@@ -178,11 +210,13 @@ impl<'a> JsonEventSource<'a> {
 fn parse_weight(field: &str, value: Option<&[u8]>) -> Result<u64, Error> {
     value.and_then(parse_unsigned).ok_or_else(|| {
         let text = String::from_utf8_lossy(value.unwrap_or(b"null"));
-        Error::invalid_value(
-            format!("weight in field {field} must be a non-negative integer"),
-            text,
-        )
+        invalid_weight_error(field, &text)
     })
+}
+
+fn invalid_weight_error(field: &str, actual: &str) -> Error {
+    let requirement = format!("weight in field {field} must be an integer from 0 to {}", u64::MAX);
+    Error::invalid_value(requirement, actual)
 }
 
 impl RecordSource for JsonEventSource<'_> {
@@ -201,8 +235,20 @@ impl RecordSource for JsonEventSource<'_> {
             let weight = self
                 .encode_event(record.key.unwrap_or(b"{}"), batch.key_buffer())
                 .map_err(|error| Error::in_source(&self.location(record.line), error))?;
+            self.first_line.get_or_insert(record.line);
+            self.has_seen_weight |= weight.is_some();
             // The encoded event is the record's key, which is never null. It has no partition.
-            batch.push(true, None, weight, record.line, RecordMetadata::default());
+            batch.push(true, None, weight.unwrap_or(1), record.line, RecordMetadata::default());
+        }
+
+        if !has_more
+            && !self.has_seen_weight
+            && let (Some(field), Some(line)) = (&self.weight_field, self.first_line)
+        {
+            return Err(Error::in_source(
+                &self.location(line),
+                invalid_weight_error(field, "no such field"),
+            ));
         }
         Ok(has_more)
     }

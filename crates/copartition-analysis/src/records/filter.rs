@@ -6,6 +6,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::{Batch, KeySample, Record, RecordSource, SourceInfo};
+use crate::arguments::is_before;
 use crate::error::Error;
 
 /// Selects which records of a source are read. The default selects all.
@@ -23,19 +24,6 @@ pub struct RecordFilter {
 }
 
 impl RecordFilter {
-    /// Returns whether a record passes. Fails if there is a time range and it has no timestamp.
-    fn matches(&self, record: &Record<'_>) -> Result<bool, Error> {
-        if self.since.is_some() || self.until.is_some() {
-            let timestamp = record.metadata.timestamp.ok_or_else(Error::missing_timestamp)?;
-            let is_too_early = self.since.is_some_and(|since| timestamp < since);
-            let is_too_late = self.until.is_some_and(|until| timestamp >= until);
-            if is_too_early || is_too_late {
-                return Ok(false);
-            }
-        }
-        Ok(self.key_sample.is_none_or(|sample| sample.contains(record)))
-    }
-
     fn is_stopped(&self) -> bool {
         self.stop_flag.is_some_and(|flag| flag.load(Ordering::Relaxed))
     }
@@ -44,7 +32,8 @@ impl RecordFilter {
         self.key_sample.is_none() && self.since.is_none() && self.until.is_none()
     }
 
-    /// Calls `consume` with a filtered view of `source`, and returns its result.
+    /// Calls `consume` with a filtered view of `source`, and returns its result. If there is a
+    /// time range, reading fails at a record without a timestamp.
     ///
     /// ```
     /// use copartition_analysis::records::{Batch, RecordFilter, RecordSource};
@@ -75,6 +64,7 @@ impl RecordFilter {
             filter: *self,
             unfiltered: Batch::new(),
             is_first_read: true,
+            older_records: 0,
         })
     }
 }
@@ -86,6 +76,8 @@ struct FilteredSource<'a> {
     /// The buffer for the records of `source`.
     unfiltered: Batch,
     is_first_read: bool,
+    /// The number of records that were left out because they are before `filter.since`.
+    older_records: u64,
 }
 
 impl RecordSource for FilteredSource<'_> {
@@ -112,12 +104,23 @@ impl RecordSource for FilteredSource<'_> {
         // If reading fails, the records before the error must still be passed on.
         let read_result = self.source.read(&mut self.unfiltered);
         batch.clear();
+        let RecordFilter { since, until, key_sample, .. } = self.filter;
         for (row, record) in self.unfiltered.records().enumerate() {
-            let is_match = self
-                .filter
-                .matches(&record)
-                .map_err(|error| error.with_context(&self.source.location(record.line)))?;
-            if !is_match {
+            if since.is_some() || until.is_some() {
+                let Some(timestamp) = record.metadata.timestamp else {
+                    return Err(
+                        Error::missing_timestamp().with_context(&self.source.location(record.line))
+                    );
+                };
+                if since.is_some_and(|since| is_before(timestamp, since)) {
+                    self.older_records = self.older_records.saturating_add(record.weight);
+                    continue;
+                }
+                if until.is_some_and(|until| !is_before(timestamp, until)) {
+                    continue;
+                }
+            }
+            if key_sample.is_some_and(|sample| !sample.contains(&record)) {
                 continue;
             }
 
@@ -137,7 +140,9 @@ impl RecordSource for FilteredSource<'_> {
 
     fn info(&self) -> SourceInfo<'_> {
         let info = self.source.info();
+        let has_seen_older_records = self.filter.since.is_some() && !info.skips_older_records;
         SourceInfo {
+            older_records: has_seen_older_records.then_some(self.older_records),
             is_key_sample: info.is_key_sample || self.filter.key_sample.is_some(),
             skips_older_records: info.skips_older_records || self.filter.since.is_some(),
             is_interrupted: info.is_interrupted || self.filter.is_stopped(),

@@ -2,8 +2,13 @@
 //!
 //! The language bindings use it to pass lists and arrays to an analysis.
 
-use super::{Batch, LabelInterner, LabelSource, RecordMetadata, RecordSource, SourceInfo};
-use crate::error::Error;
+use copartition::key::KeyFormat;
+
+use super::{
+    Batch, KeyFidelity, LabelInterner, LabelSource, RecordMetadata, RecordSource, SourceInfo,
+};
+use crate::arguments::epoch_to_millis;
+use crate::error::{Error, ErrorKind};
 
 /// A source whose records come from a callback, instead of from a file or a topic.
 ///
@@ -34,6 +39,7 @@ pub struct InMemorySource<F> {
     labels: LabelInterner,
     /// The index of the next record, counted over all batches.
     next_index: u64,
+    key_fidelity: KeyFidelity,
     fill: F,
 }
 
@@ -43,6 +49,7 @@ pub struct RecordWriter<'a> {
     batch: &'a mut Batch,
     labels: &'a mut LabelInterner,
     next_index: &'a mut u64,
+    key_fidelity: &'a mut KeyFidelity,
 }
 
 impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> InMemorySource<F> {
@@ -52,7 +59,24 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> InMemorySource<F> {
     /// none.
     pub fn new(name: &str, fill: F) -> Self {
         let labels = LabelInterner::new_unchecked(Some(LabelSource::Field("label".into())));
-        Self { name: name.into(), labels, next_index: 0, fill }
+        Self { name: name.into(), labels, next_index: 0, key_fidelity: KeyFidelity::Exact, fill }
+    }
+
+    /// Calls `consume` with this source.
+    ///
+    /// # Errors
+    ///
+    /// Returns the error of `consume`. If timestamps are missing, it names the argument to pass.
+    pub fn pass_to(
+        mut self,
+        consume: impl FnOnce(&mut dyn RecordSource) -> Result<(), Error>,
+    ) -> Result<(), Error> {
+        consume(&mut self).map_err(|error| match error.kind() {
+            ErrorKind::MissingTimestamp => {
+                error.with_hint("; pass the option timestamps, or leave out since")
+            }
+            _ => error,
+        })
     }
 }
 
@@ -67,13 +91,17 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> RecordSource for InMe
 
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
-        let Self { name, labels, next_index, fill } = self;
-        fill(&mut RecordWriter { name, batch, labels, next_index })?;
+        let Self { name, labels, next_index, key_fidelity, fill } = self;
+        fill(&mut RecordWriter { name, batch, labels, next_index, key_fidelity })?;
         Ok(!batch.is_empty())
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        SourceInfo { labels: self.labels.texts(), ..SourceInfo::default() }
+        SourceInfo {
+            labels: self.labels.texts(),
+            key_fidelity: self.key_fidelity,
+            ..SourceInfo::default()
+        }
     }
 }
 
@@ -81,7 +109,8 @@ impl RecordWriter<'_> {
     /// Adds a record. `key`, `partition` and `weight` are as in [`Record`](super::Record).
     ///
     /// `label` replaces the label in `metadata`. After 1000 distinct labels, all further ones are
-    /// merged into one. A negative timestamp means that there is none, as in Kafka.
+    /// merged into one. A negative offset or timestamp means that there is none, as in Kafka. A
+    /// timestamp may have any unit of [`epoch_to_millis`].
     pub fn push(
         &mut self,
         key: Option<&[u8]>,
@@ -91,7 +120,8 @@ impl RecordWriter<'_> {
         metadata: RecordMetadata,
     ) {
         let metadata = RecordMetadata {
-            timestamp: metadata.timestamp.filter(|timestamp| *timestamp >= 0),
+            timestamp: metadata.timestamp.filter(|timestamp| *timestamp >= 0).map(epoch_to_millis),
+            offset: metadata.offset.filter(|offset| *offset >= 0),
             // `intern` needs a timestamp only for grouping by hour, so it gets `None`.
             label: label.and_then(|label| self.labels.intern(None, Some(label.as_bytes()))),
             ..metadata
@@ -100,6 +130,14 @@ impl RecordWriter<'_> {
         self.batch.key_buffer().extend_from_slice(key.unwrap_or_default());
         self.batch.push(key.is_some(), partition, weight, *self.next_index, metadata);
         *self.next_index += 1;
+    }
+
+    /// Notes that the user passed a key as text, with this key format. Without a format, the text
+    /// may be what a deserializer made of other bytes, such as the digits of a `long`.
+    pub fn note_text_key(&mut self, format: Option<KeyFormat>) {
+        if format.is_none() {
+            *self.key_fidelity = KeyFidelity::Printed;
+        }
     }
 
     /// Returns whether the batch is full. The callback should then return, and will be called

@@ -41,6 +41,9 @@ pub struct SourceInfo<'a> {
     pub is_key_sample: bool,
     /// Whether records before a start time are left out.
     pub skips_older_records: bool,
+    /// The number of records before the start time, if they were counted. A live topic skips them
+    /// without reading them.
+    pub older_records: Option<u64>,
     /// Whether reading was stopped before the end of the input, such as by Ctrl-C.
     pub is_interrupted: bool,
 }

@@ -13,6 +13,8 @@ pub struct InputContext {
     pub settings: TopicSettings,
     /// How Kafka's scripts authenticate to the topic's cluster.
     pub script_login: ScriptLogin,
+    /// Whether the user writes options as Python's keyword arguments, and not as flags.
+    pub has_keyword_arguments: bool,
 }
 
 /// Where in a record the analyzed key comes from. Partitioners and the topic copier hash only the

@@ -100,3 +100,24 @@ fn an_integer_tenant_before_an_id_is_not_taken_for_a_schema_id() -> TestResult {
     }
     Ok(())
 }
+
+#[test]
+fn ids_under_a_concurrent_schema_that_the_other_topic_lacks_do_not_pass() -> TestResult {
+    let key = |schema: u8, id: u32| vec![0, 0, 0, 0, schema, (id % 61 * 2) as u8];
+    let schema_at = |index: u32| if index % 10 == 9 { 57 } else { 41 };
+    let mut orders = java_topic((0..1000).map(|index| key(schema_at(index), index)))?;
+    let customers = java_topic((0..61).map(|id| key(41, id)))?;
+
+    for compared in [orders.run_compare(&customers)?, customers.run_compare(&orders)?] {
+        assert_eq!(compared.passed, None);
+        assert!(compared.comparisons[0].sentence.contains("with schema id 57"));
+        assert!(compared.comparisons[0].advice[0].contains("compare only the records of the type"));
+    }
+    let with_new_customer = customers.clone().send("murmur2", [vec![0, 0, 0, 0, 57, 126]])?;
+    assert_eq!(orders.run_compare(&with_new_customer)?.passed, None);
+    assert_eq!(orders.run_compare(&orders)?.passed, Some(true));
+
+    orders.records.retain(|record| record.key[4] == 41);
+    assert_eq!(orders.run_compare(&customers)?.passed, Some(true));
+    Ok(())
+}

@@ -17,7 +17,7 @@ pub(crate) const TYPES: [(&str, &str); 6] = [
 const FIELDS: [(&str, &str, &[&str]); 7] = [
     ("checklist", "checklists", &["Plan"]),
     ("hash_luck", "hash_chance", &["Spread"]),
-    ("missing_key", "null_key", &["CheckedConfig", "Plan"]),
+    ("missing_key", "null_key", &["CheckedConfig", "PartitionerAnswer", "Plan"]),
     (
         "missing_key_records",
         "null_key_records",

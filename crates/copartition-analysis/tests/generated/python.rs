@@ -9,7 +9,12 @@ use super::shape::{Field, FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
 /// The pairs of class and field that results stored by an earlier version lack. Their properties
 /// return `None` for such results.
-const ADDED_FIELDS: &[(&str, &str)] = &[("SplitKeys", "undecided_keys")];
+const ADDED_FIELDS: &[(&str, &str)] = &[
+    ("SplitKeys", "undecided_keys"),
+    ("Identified", "passed"),
+    ("Compared", "passed"),
+    ("CheckedConfig", "passed"),
+];
 
 /// Python keywords. A field with such a name gets a trailing `_`.
 const KEYWORDS: [&str; 5] = ["from", "in", "is", "not", "as"];

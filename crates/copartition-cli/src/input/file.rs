@@ -81,7 +81,7 @@ pub(crate) struct FileArgs {
     /// in Java, and uuid-bytes is 16 bytes. `copartition key` compares the formats [default: utf8,
     /// or the encoding of the tool that wrote the dump]
     #[arg(long, value_name = "FORMAT", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
-    key_format: Option<KeyFormat>,
+    pub(super) key_format: Option<KeyFormat>,
     /// Hash keys exactly as they are in the file, even if the dump tool seems to have changed them.
     /// In a list of keys, this keeps carriage returns and the byte order mark
     #[arg(long)]

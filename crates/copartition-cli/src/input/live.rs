@@ -202,7 +202,7 @@ impl BrokerArgs {
             print_note,
         })?;
         self.print_topic_notes(name, &reader, explicit_count);
-        Ok(LiveTopic::new(reader, script_login))
+        Ok(LiveTopic::new(reader, script_login, filter.since.is_some()))
     }
 
     /// Prints a newly opened topic's partition count, and anything that limits what is read.
@@ -343,13 +343,15 @@ pub(crate) struct LiveTopic {
     total_offsets: u64,
     progress: Progress,
     script_login: ScriptLogin,
+    /// Whether there is a start time, before which the broker need not send records.
+    skips_older_records: bool,
 }
 
 impl LiveTopic {
-    fn new(reader: TopicReader, script_login: ScriptLogin) -> Self {
+    fn new(reader: TopicReader, script_login: ScriptLogin, skips_older_records: bool) -> Self {
         let total_offsets = reader.remaining_offsets();
         let progress = Progress::new(reader.name(), total_offsets);
-        Self { reader, total_offsets, progress, script_login }
+        Self { reader, total_offsets, progress, script_login, skips_older_records }
     }
 
     /// Asks the broker for what the repair steps need to know about the topic.
@@ -389,7 +391,11 @@ impl RecordSource for LiveTopic {
     }
 
     fn info(&self) -> SourceInfo<'_> {
-        SourceInfo { partition_count: Some(self.reader.partition_count()), ..self.reader.info() }
+        SourceInfo {
+            partition_count: Some(self.reader.partition_count()),
+            skips_older_records: self.skips_older_records,
+            ..self.reader.info()
+        }
     }
 }
 

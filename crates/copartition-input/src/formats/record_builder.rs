@@ -360,9 +360,13 @@ impl RecordBuilder {
     fn parse_metadata(&mut self, row: &Row<'_>) -> Result<RecordMetadata, Error> {
         let mut offset = None;
         if !row.get(OFFSET_SLOT).is_absent() {
-            offset = self
-                .parse_integer(row, OFFSET_SLOT, i64::MAX as u64)
-                .or_else(|error| self.tolerate_unreadable(OFFSET_SLOT, row.line, error))?;
+            offset = self.parse_integer(row, OFFSET_SLOT, i64::MAX as u64).or_else(|error| {
+                // Kafka's clients give a negative offset, such as -1, if they know none.
+                if row.get(OFFSET_SLOT).is_negative_integer() {
+                    return Ok(None);
+                }
+                self.tolerate_unreadable(OFFSET_SLOT, row.line, error)
+            })?;
         }
         let mut timestamp = None;
         if !row.get(TIMESTAMP_SLOT).is_absent() {

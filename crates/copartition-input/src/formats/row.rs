@@ -159,6 +159,10 @@ impl<'a> Cell<'a> {
         }
     }
 
+    pub(super) fn is_negative_integer(self) -> bool {
+        self.bytes().trim_ascii().strip_prefix(b"-").and_then(parse_digits).is_some()
+    }
+
     pub(super) fn to_owned_cell(self) -> OwnedCell {
         OwnedCell { kind: self.with_bytes(b""), bytes: self.bytes().to_vec() }
     }

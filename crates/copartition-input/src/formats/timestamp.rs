@@ -4,6 +4,7 @@
 //! spelling.
 
 use chrono::NaiveDate;
+use copartition_analysis::epoch_to_millis;
 
 use super::row::parse_digits;
 
@@ -86,17 +87,10 @@ pub(super) fn parse_timestamp(
     }
 }
 
-/// Parses a number of seconds, milliseconds, microseconds or nanoseconds since 1970. Its size shows
-/// the unit, since Kafka has no records from before 2001.
+/// Parses a number of seconds, milliseconds, microseconds or nanoseconds since 1970.
 fn parse_epoch_number(text: &[u8]) -> Option<i64> {
     if let Some(number) = parse_digits(text).and_then(|number| i64::try_from(number).ok()) {
-        // The logarithm is the number of digits minus one. Any other size is taken as milliseconds.
-        return Some(match number.checked_ilog10() {
-            Some(9) => number * 1000,       // seconds
-            Some(15) => number / 1000,      // microseconds
-            Some(18) => number / 1_000_000, // nanoseconds
-            _ => number,
-        });
+        return Some(epoch_to_millis(number));
     }
 
     // Seconds or milliseconds may also have a fraction or an exponent.

@@ -293,7 +293,6 @@ mod tests {
             ("s@-1", "time must be like 1h "),
             ("-one", "offset must be "),
             ("-xh", "time must be like 1h "),
-            ("s@1764450000", "time must be in milliseconds since 1970, got seconds: "),
         ] {
             let message = resolve(&[word], [None, None]).err().unwrap_or_default();
             assert!(message.starts_with(expected), "{word}: {message}");

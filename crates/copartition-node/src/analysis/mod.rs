@@ -88,6 +88,7 @@ fn verify(
             let records = RecordArguments {
                 observed: Some(observed),
                 format: key_format::read_option(reader)?,
+                weights: reader.get_value(c"weights")?,
                 offsets: reader.get_value(c"offsets")?,
                 timestamps: reader.get_value(c"timestamps")?,
                 ..Default::default()
@@ -139,7 +140,7 @@ fn spread(
 }
 
 /// Checks whether topics are co-partitioned. Each topic is an object
-/// `{ name, keys, observed, partitions, keyFormat }`.
+/// `{ name, keys, observed, partitions, keyFormat, weights }`.
 #[napi(catch_unwind)]
 fn compare(to_array: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::Result<String> {
     run_to_json(to_array.env, || {
@@ -157,9 +158,11 @@ fn compare(to_array: Value<'_>, topics: Value<'_>, options: Value<'_>) -> napi::
             }
             let name =
                 text::read_string(object.get_property(c"name")?, format_args!("{element}.name"))?;
+            let weights = object.get_property(c"weights")?;
             let records = RecordArguments {
                 format: key_format::read_option(&mut OptionsReader::Object(object))?,
                 observed: Some(object.get_property(c"observed")?),
+                weights: if weights.is_nullish()? { None } else { Some(weights) },
                 ..Default::default()
             };
             let keys = object.get_property(c"keys")?;
@@ -375,7 +378,7 @@ fn read_assigner(value: Value<'_>, name: &str) -> Result<SimulatedAssigner, Call
     Ok(SimulatedAssigner::parse_option(name, &text::read_string(value, name)?)?)
 }
 
-/// Reads a string, a `Date`, a number or a BigInt as milliseconds since 1970.
+/// Reads a string or a `Date` as milliseconds since 1970. A number or a BigInt keeps its unit.
 fn read_timestamp(value: Value<'_>, name: &str) -> Result<i64, CallError> {
     if let Some(text) = value.to_string_lossy()? {
         return Ok(analysis::parse_timestamp_or_age(&text)?);

@@ -11,9 +11,9 @@ use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
 use copartition_analysis as analysis;
 use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
-use napi::Env;
+use napi::{Env, ValueType};
 
-use crate::columns::key_column;
+use crate::columns::{arrow, key_column};
 use crate::convert::error::CallError;
 use crate::convert::hint::KeyName;
 use crate::convert::text::{self, KeyBuffer};
@@ -99,7 +99,7 @@ impl RecordColumns<'_> {
         // A source can fail only with an `analysis::Error`. It therefore returns a placeholder to
         // stop the analysis, and the real error is kept here.
         let mut read_error = None;
-        let mut source = InMemorySource::new(&self.keys.name, |writer| {
+        let source = InMemorySource::new(&self.keys.name, |writer| {
             // SAFETY: no `Value` may outlive the handle scope. `fill_batch` copies everything that
             // it reads into `writer`, and keeps no `Value`.
             let result = unsafe { with_handle_scope(self.env, || self.fill_batch(writer)) };
@@ -108,7 +108,7 @@ impl RecordColumns<'_> {
                 writer.record_error("not read")
             })
         });
-        let result = consume(&mut source);
+        let result = source.pass_to(consume);
 
         match read_error {
             Some(error) => Err(error),
@@ -153,6 +153,14 @@ impl RecordColumns<'_> {
                 tombstone: read_cell(&self.tombstones, row, read_tombstone)?,
                 ..RecordMetadata::default()
             };
+
+            let is_text = match key_value {
+                Some(value) => value.value_type()? == ValueType::String,
+                None => self.keys.is_text_vector,
+            };
+            if is_text {
+                writer.note_text_key(self.keys.format);
+            }
 
             // The key's bytes are borrowed last, because a getter of another column could move or
             // free them.
@@ -213,6 +221,8 @@ struct RecordKeys<'env> {
     /// The encoded keys of a packed column or an Arrow vector. They are copied, because a getter of
     /// another column could move or free their memory.
     copied: KeyStore,
+    /// Whether `copied` comes from an Arrow vector of strings.
+    is_text_vector: bool,
     length: u32,
 }
 
@@ -226,10 +236,25 @@ impl<'env> RecordKeys<'env> {
         if let Some(copied) = key_column::copy_packed_or_arrow(name, keys, format)? {
             let length = u32::try_from(copied.rows())
                 .map_err(|_| Error::column("a column here has at most 4294967295 keys"))?;
-            return Ok(Self { name: name.into(), format, array: None, copied, length });
+            let is_text_vector = arrow::is_text_vector(keys)?;
+            return Ok(Self {
+                name: name.into(),
+                format,
+                array: None,
+                copied,
+                is_text_vector,
+                length,
+            });
         }
         let ArrayColumn { name, values, length } = ArrayColumn::read(to_array, name, keys)?;
-        Ok(Self { name, format, array: Some(values), copied: KeyStore::default(), length })
+        Ok(Self {
+            name,
+            format,
+            array: Some(values),
+            copied: KeyStore::default(),
+            is_text_vector: false,
+            length,
+        })
     }
 }
 

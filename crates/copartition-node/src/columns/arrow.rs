@@ -106,6 +106,16 @@ pub(crate) fn read_chunks<'env>(
     })
 }
 
+/// Returns whether an object is a vector of strings, which may be dictionary-encoded.
+#[cfg(feature = "analysis")]
+pub(crate) fn is_text_vector(vector: Value<'_>) -> Result<bool, CallError> {
+    let data_type = vector.get_property(c"type")?;
+    let value_type =
+        optional_property(data_type, c"dictionary")?.as_defined()?.unwrap_or(data_type);
+    let type_id = optional_property(value_type, c"typeId")?.as_f64()?.unwrap_or_default() as i64;
+    Ok(matches!(type_id, type_id::UTF8 | type_id::LARGE_UTF8 | type_id::UTF8_VIEW))
+}
+
 /// What a chunk is a part of.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ChunkRole {

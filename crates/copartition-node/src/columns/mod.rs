@@ -3,6 +3,6 @@
 //! [`key_column`] is the entry point, and lists the forms that a column can have. [`arrow`] reads
 //! the objects of the npm package apache-arrow, and [`chunk`] borrows keys from typed arrays.
 
-mod arrow;
+pub(crate) mod arrow;
 mod chunk;
 pub(crate) mod key_column;

@@ -26,6 +26,7 @@ struct Settings {
     pub version_note: Option<String>,
     pub like_version_note: Option<String>,
     pub condition: Option<&'static str>,
+    pub like_condition: Option<&'static str>,
 }
 
 /// Returns the setting with which `client` partitions keys like the client or partitioner `like`.
@@ -49,5 +50,6 @@ fn settings(env: Env, client: ClientName, like: LikeName) -> Result<Settings> {
         version_note: setting.version_note.map(|note| note.to_string()),
         like_version_note: setting.like_version_note.map(|note| note.to_string()),
         condition: setting.condition(),
+        like_condition: setting.like_condition,
     })
 }

@@ -76,6 +76,11 @@ impl ArrowBlocks {
         Ok(Some(Self { reader, column_type, kind, name, current_array: None, next_row: 0 }))
     }
 
+    /// Returns whether the column holds text, although its keys are returned as `bytes`.
+    pub(crate) fn is_text(&self) -> bool {
+        self.column_type.is_text
+    }
+
     /// Returns the next block of values, or `None` at the end of the column.
     pub(crate) fn next_block<'py>(
         &mut self,

@@ -18,8 +18,8 @@ use copartition_analysis::records::JsonEventSource;
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
     self as analysis, Analysis, AnalysisResult, CheckConfigOptions, ChooseKeyOptions,
-    CompareOptions, ExplainOptions, IdentifyOptions, KeysForOptions, PlanOptions, SplitKeysOptions,
-    SpreadOptions, VerifyOptions, defaults,
+    CompareOptions, ExplainOptions, IdentifyOptions, InputContext, KeysForOptions, PlanOptions,
+    SplitKeysOptions, SpreadOptions, VerifyOptions, defaults,
 };
 use pyo3::exceptions::PyValueError;
 use pyo3::prelude::*;
@@ -38,13 +38,11 @@ use crate::convert::key::extract_optional_key;
 use crate::convert::text::extract_name;
 use crate::convert::{integer, key_format, partition_count};
 
-/// The result of an analysis. Python receives the tuple `(json, report, passed)`.
+/// The result of an analysis. Python receives the tuple `(json, report)`.
 pub(crate) struct AnalysisOutput {
     /// The result as a JSON document.
     json: String,
     report: RenderedReport,
-    /// Whether the CLI would exit with 0 for this result.
-    passed: bool,
 }
 
 /// A result's human-readable report in each format. Python receives a tuple of the fields.
@@ -62,7 +60,7 @@ impl<'py> IntoPyObject<'py> for AnalysisOutput {
 
     fn into_pyobject(self, py: Python<'py>) -> PyResult<Self::Output> {
         let RenderedReport { headline, text, html_fragment, html_page } = self.report;
-        (self.json, (headline, text, html_fragment, html_page), self.passed).into_pyobject(py)
+        (self.json, (headline, text, html_fragment, html_page)).into_pyobject(py)
     }
 }
 
@@ -320,11 +318,13 @@ fn compute_output<R: AnalysisResult>(
     compute: impl FnOnce() -> Result<R, analysis::Error> + Send,
 ) -> PyResult<AnalysisOutput> {
     py.detach(|| {
-        let result = compute().map_err(|error| Python::attach(|py| input_error(py, &error)))?;
+        let mut result = compute().map_err(|error| Python::attach(|py| input_error(py, &error)))?;
+        result
+            .set_context(&InputContext { has_keyword_arguments: true, ..InputContext::default() });
         let report = render_report(&result, input_name);
         let json = serde_json::to_string(&result)
             .map_err(|error| PyValueError::new_err(error.to_string()))?;
-        Ok(AnalysisOutput { json, report, passed: result.status() == analysis::Status::Passed })
+        Ok(AnalysisOutput { json, report })
     })
 }
 

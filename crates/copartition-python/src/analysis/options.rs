@@ -81,9 +81,9 @@ pub(super) fn extract_count(value: &Bound<'_, PyAny>, name: &str) -> PyResult<us
     Ok(count as usize)
 }
 
-/// Extracts a point in time as milliseconds since 1970.
+/// Extracts a point in time as a number since 1970.
 ///
-/// The value may be text in a form that the CLI accepts, an integer number of milliseconds, or a
+/// The value may be text in a form that the CLI accepts, an integer, which is not converted, or a
 /// `datetime` with a time zone.
 pub(super) fn extract_timestamp(value: &Bound<'_, PyAny>, name: &str) -> PyResult<i64> {
     let py = value.py();

@@ -74,13 +74,13 @@ impl RecordColumns {
         // fails with a placeholder error.
         let mut exception = None;
         let result = py.detach(|| {
-            let mut source = InMemorySource::new(keys_name, |writer| {
+            let source = InMemorySource::new(keys_name, |writer| {
                 Python::attach(|py| reader.fill_batch(py, writer)).map_err(|error| {
                     exception = Some(error);
                     writer.record_error("the iterable has raised")
                 })
             });
-            consume(&mut source)
+            source.pass_to(consume)
         });
 
         if let Some(exception) = exception {
@@ -155,7 +155,7 @@ impl RecordReader {
         let partition = row.extract_integer(observed.as_ref(), "observed", 0..=i32::MAX as u32)?;
         let weight = row.extract_integer(weight.as_ref(), "weights", 0..=i64::MAX)?;
         let metadata = RecordMetadata {
-            offset: row.extract_integer(offset.as_ref(), "offsets", 0..=i64::MAX)?,
+            offset: row.extract_integer(offset.as_ref(), "offsets", i64::MIN..=i64::MAX)?,
             timestamp: row.extract_integer(
                 timestamp.as_ref(),
                 "timestamps",
@@ -166,6 +166,10 @@ impl RecordReader {
         };
         let label = label.as_ref().map(|label| row.extract_str(label, "labels")).transpose()?;
         let argument = Argument::Row { column: &self.keys.name, index: row.index };
+        let is_arrow_text = self.keys.arrow_blocks.as_ref().is_some_and(ArrowBlocks::is_text);
+        if is_arrow_text || key.is_instance_of::<PyString>() {
+            writer.note_text_key(self.key_format);
+        }
         let key = extract_optional_key(key, self.key_format, argument)?;
 
         let weight = weight.unwrap_or(1).unsigned_abs();

@@ -70,13 +70,17 @@ pub(crate) struct Settings {
     /// setting is enough. Without a setting, it is the condition of `drop_in`.
     #[pyo3(get)]
     condition: Option<&'static str>,
-    /// The arguments `client` and `like` as the caller spelled them, if a note or the condition
+    /// What must be true for the other client to use the partitioner `like`, as the words after
+    /// "only if"; `None` if nothing else is needed.
+    #[pyo3(get)]
+    like_condition: Option<&'static str>,
+    /// The arguments `client` and `like` as the caller spelled them, if a note or a condition
     /// depends on that spelling. Pickling needs them to reproduce this result.
     original_arguments: Option<(String, String)>,
 }
 
 /// The attributes that `repr()` shows, in order.
-const REPR_FIELDS: [&str; 14] = [
+const REPR_FIELDS: [&str; 15] = [
     "client",
     "version",
     "like",
@@ -91,6 +95,7 @@ const REPR_FIELDS: [&str; 14] = [
     "version_note",
     "like_version_note",
     "condition",
+    "like_condition",
 ];
 
 #[pymethods]
@@ -137,7 +142,11 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
     let found = MatchingSetting::find(client_name, like_name)
         .map_err(|error| to_py_err(client.py(), &error))?;
 
-    let depends_on_spelling = found.version_note.is_some()
+    let canonical_like = MatchingSetting::find(client_name, found.like.name());
+    let has_same_like_condition =
+        canonical_like.is_ok_and(|canonical| canonical.like_condition == found.like_condition);
+    let depends_on_spelling = !has_same_like_condition
+        || found.version_note.is_some()
         || found.like_version_note.is_some()
         || found.framework_condition.is_some();
     let original_arguments =
@@ -158,6 +167,7 @@ pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> Py
         version_note: found.version_note.map(|note| note.to_string()),
         like_version_note: found.like_version_note.map(|note| note.to_string()),
         condition: found.condition(),
+        like_condition: found.like_condition,
         original_arguments,
     })
 }

@@ -224,8 +224,9 @@ def test_timestamps_are_points_in_time_or_milliseconds() -> None:
     times = [since - timedelta(hours=1), since, None, since + timedelta(hours=1)]
     naive = [it and it.replace(tzinfo=None) for it in times]
     milliseconds = [None if it is None else int(it.timestamp() * 1000) for it in times]
-    expected = copartition.verify(list("abcd"), range(4), 6, timestamps=milliseconds, since=since)
-    assert expected.records == 2
+    keys, wrong = ["user-3"] * 4, range(4)
+    expected = copartition.verify(keys, wrong, 6, timestamps=milliseconds)
+    assert [record.timestamp for record in expected.mismatches] == milliseconds
     for column in (
         pd.Series(times),
         pd.Series(naive),
@@ -236,7 +237,11 @@ def test_timestamps_are_points_in_time_or_milliseconds() -> None:
         pa.array(times),
         pa.chunked_array([naive]),
     ):
-        assert copartition.verify(list("abcd"), range(4), 6, timestamps=column, since=since) == expected
+        assert copartition.verify(keys, wrong, 6, timestamps=column) == expected
+        recent = copartition.verify(keys[:2], wrong[:2], 6, timestamps=column[:2], since=since)
+        assert (recent.records, recent.older_records) == (1, 1)
+        with pytest.raises(copartition.Error, match=r"^keys\[2\]: a record has no timestamp"):
+            copartition.verify(keys, wrong, 6, timestamps=column, since=since)
 
 
 def test_a_table_and_floats_are_refused_with_the_way_out() -> None:

@@ -126,7 +126,8 @@ impl CheckConfigOptions {
             version_note = version_note.and_then(VersionNote::with_known_back_end);
         }
 
-        Ok(CheckedConfig {
+        let mut checked = CheckedConfig {
+            passed: None,
             schema: SCHEMA_VERSION,
             client: config.client,
             version: config.version.map(Into::into),
@@ -147,7 +148,9 @@ impl CheckConfigOptions {
             cannot_tell: selected.is_none(),
             producers: producer_scopes,
             other_services: scopes.other_services,
-        })
+        };
+        checked.passed = checked.verdict().passed();
+        Ok(checked)
     }
 }
 

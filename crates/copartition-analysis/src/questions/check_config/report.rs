@@ -37,7 +37,7 @@ impl AnalysisResult for CheckedConfig {
         };
         let title = format!("What the configuration of {subject} does");
         // `false` means that a passed check is never shown as a notice.
-        let severity = Severity::from_status(self.status(), false);
+        let severity = Severity::from_status(self.verdict(), false);
         let mut report = Report::new(title, self.headline(), severity).with_subject(&subject);
 
         self.add_producers(&mut report);
@@ -84,6 +84,15 @@ struct PolicyComparison {
 }
 
 impl CheckedConfig {
+    /// Returns the outcome that `passed` and the headline show. It is stricter than the exit status,
+    /// which is 0 for a valid configuration even if that does not match the target.
+    pub(super) fn verdict(&self) -> Status {
+        match &self.likeness {
+            Some(likeness) if !likeness.same_keys => Status::Failed,
+            _ => self.status(),
+        }
+    }
+
     /// Returns the settings that are ignored, refused or deprecated.
     pub fn wrong_settings(&self) -> impl Iterator<Item = &SettingFinding> {
         self.settings.iter().filter(|setting| setting.effect.is_wrong())

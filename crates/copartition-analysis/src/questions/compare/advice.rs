@@ -31,6 +31,11 @@ const KEEP_PARTITIONS: &str = "keep the partitions as they are. A join that comp
     finds no match, so make it decode the keys of both topics first. A consumer that already does \
     this needs no change. If a dump shows decoded keys, dump the topic again with kcat -J";
 
+/// The advice for a topic that has the other topic's ids under two schemas at the same time.
+const LOOK_UP_SCHEMAS: &str = "look up both schemas. If they are versions of one key schema, a join \
+    misses the records of one of them: use one key schema in all producers. If they are two types \
+    of keys, compare only the records of the type that you join";
+
 impl TopicPair<'_> {
     /// Returns the client settings that help if a different rule wrote each topic.
     ///
@@ -124,6 +129,9 @@ impl TopicPair<'_> {
             }
             CoPartitioned::NotTested if self.comparison.completeness.has_too_many_keys() => {
                 vec!["compare them again with a larger --key-memory".into()]
+            }
+            CoPartitioned::NotTested if self.comparison.has_ambiguous_values => {
+                vec![LOOK_UP_SCHEMAS.into()]
             }
             CoPartitioned::NotTested => vec![match self.topic_without_keys() {
                 Some(name) => {

@@ -23,7 +23,7 @@ pub use self::result::{
 };
 use self::suggestion::Suggestion;
 use self::topic_pair::TopicPair;
-use crate::answer::SCHEMA_VERSION;
+use crate::answer::{AnalysisResult, SCHEMA_VERSION};
 use crate::defaults;
 use crate::error::Error;
 use crate::inference::new_checked_topic;
@@ -148,24 +148,30 @@ pub fn compare(topics: &[TopicToCompare], key_display: &KeyDisplay, top: usize) 
     }
 
     let topics = diagnosed.into_iter().map(ComparedTopic::new).collect();
-    Compared {
+    let mut compared = Compared {
         schema: SCHEMA_VERSION,
+        passed: None,
         topics,
         comparisons,
         key_display: *key_display,
         key_origin: KeyOrigin::default(),
-    }
+    };
+    compared.passed = compared.status().passed();
+    compared
 }
 
 /// Compares two topics and adds the advice. Lists the first `top` keys whose partitions differ.
 fn compare_pair(sides: &[ComparedSide<'_>; 2], key_display: &KeyDisplay, top: usize) -> Comparison {
     let mut pair = TopicPair::new(sides, key_display);
 
-    // The advice refers to the remedies, so those must be stored first.
-    pair.comparison.remedies = pair.find_remedies();
-    let advice = pair.list_advice();
-    pair.comparison.recommends_copy = advice.iter().any(Suggestion::recommends_copy);
-    pair.comparison.advice = advice.into_iter().map(Suggestion::into_text).collect();
+    // If unread records leave the comparison undecided, its sentence says how to read them.
+    if pair.comparison.deciding_gap().is_none() {
+        // The advice refers to the remedies, so those must be stored first.
+        pair.comparison.remedies = pair.find_remedies();
+        let advice = pair.list_advice();
+        pair.comparison.recommends_copy = advice.iter().any(Suggestion::recommends_copy);
+        pair.comparison.advice = advice.into_iter().map(Suggestion::into_text).collect();
+    }
 
     let mut comparison = pair.comparison;
     let listed = top.min(comparison.different_keys.len());
@@ -178,6 +184,11 @@ impl ComparedTopic {
         let candidates =
             identified.identification.components.iter().flat_map(|part| &part.candidates);
         let keys = topic.observed.distinct_key_count();
+        // The keys that a dump has left intact are not representative of the topic.
+        let remarks = match topic.observed.metadata().coverage.lost_keys {
+            Some(_) => Vec::new(),
+            None => report::describe_topic_findings(&topic.name, identified),
+        };
         Self {
             name: topic.name.clone(),
             input: topic.input.clone(),
@@ -190,8 +201,8 @@ impl ComparedTopic {
             verdict: identified.identification.verdict,
             rules: candidates.map(|candidate| candidate.rule.name()).collect(),
             findings: identified.findings.clone(),
-            remarks: report::describe_topic_findings(&topic.name, identified),
-            headline: identified.headline(),
+            remarks,
+            headline: identified.identification.sentence.clone(),
             cli_arguments: topic.cli_arguments.clone(),
         }
     }

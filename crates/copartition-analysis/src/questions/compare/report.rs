@@ -54,6 +54,10 @@ impl AnalysisResult for Compared {
             if self.comparisons.len() > 1 {
                 report.add_heading(&comparison.sentence);
             }
+            if comparison.deciding_gap().is_some() {
+                continue;
+            }
+            report.add_facts(comparison.coverage_gap.clone().map(|gap| ("warning", gap)));
             report.add_abridged(
                 |short| comparison.add_causes_and_advice(short, Remedy::summarize),
                 |full| comparison.add_causes_and_advice(full, Remedy::to_facts),
@@ -96,6 +100,10 @@ impl AnalysisResult for Compared {
             ]);
         }
         for comparison in &self.comparisons {
+            // The checks of a dump with lost keys would mislead.
+            if comparison.completeness.coverage.lost_keys.is_some() {
+                continue;
+            }
             report
                 .add_heading(format!("{} and {}", comparison.first_topic, comparison.second_topic));
             report.add_block(ReportBlock::CheckItems(
@@ -198,6 +206,9 @@ impl Compared {
     fn add_next_steps(&self, report: &mut Report) {
         let Some((one, others)) = self.topics.split_first() else { return };
         for (other, comparison) in others.iter().zip(&self.comparisons) {
+            if comparison.deciding_gap().is_some() {
+                continue;
+            }
             comparison.add_remedy_step(report, one, other);
             comparison.add_topic_steps(report, one, other, |key| &key.first_partitions);
             comparison.add_topic_steps(report, other, one, |key| &key.second_partitions);
@@ -261,6 +272,7 @@ impl Comparison {
         if self.copartitioned == CoPartitioned::NotTested
             && may_have_keys
             && !has_damaged_keys
+            && !self.has_ambiguous_values
             && !self.completeness.has_too_many_keys()
         {
             let purpose = "get probe keys to send to both topics: their partitions show each \

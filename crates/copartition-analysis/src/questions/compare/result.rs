@@ -16,6 +16,9 @@ use crate::report::KeyOrigin;
 pub struct Compared {
     /// The version of the JSON format.
     pub schema: u32,
+    /// Whether all topics are co-partitioned with the first. Null if no comparison failed, but one
+    /// could not be decided.
+    pub passed: Option<bool>,
     /// The topics, in the given order.
     pub topics: Vec<ComparedTopic>,
     /// The first topic, compared with each of the others.
@@ -105,6 +108,12 @@ pub struct Comparison {
     /// What could not be compared.
     #[serde(skip)]
     pub(super) completeness: Completeness,
+    /// Says which topic was not read completely, and why.
+    #[serde(skip)]
+    pub(super) coverage_gap: Option<String>,
+    /// Whether a topic has the other's ids under a second schema, which may be another type of key.
+    #[serde(skip)]
+    pub(super) has_ambiguous_values: bool,
     /// Whether `advice` recommends copying a topic into a new one.
     #[serde(skip)]
     pub(super) recommends_copy: bool,
@@ -128,7 +137,8 @@ pub enum CoPartitioned {
     Yes,
     /// They are not co-partitioned; the checks say why.
     No,
-    /// Too few keys are in both topics to decide, too many to compare, or the keys are damaged.
+    /// The records cannot decide: too few keys are in both topics, there are too many to compare,
+    /// the keys are damaged or ambiguous, or records could not be read.
     #[default]
     NotTested,
 }
@@ -187,6 +197,14 @@ pub struct DifferentKey {
 }
 
 impl Comparison {
+    /// Returns what was not read, if that leaves the comparison undecided.
+    pub(super) fn deciding_gap(&self) -> Option<&str> {
+        match self.copartitioned {
+            CoPartitioned::NotTested => self.coverage_gap.as_deref(),
+            CoPartitioned::Yes | CoPartitioned::No => None,
+        }
+    }
+
     pub(super) fn all_different_keys(&self) -> impl Iterator<Item = &DifferentKey> {
         self.different_keys.iter().chain(&self.more_different_keys)
     }

@@ -21,6 +21,9 @@ pub(super) struct FormComparison {
     pub(super) same_values: Option<SameValues>,
     /// Ids whose spellings differ in a way that may be intentional, such as letter case.
     pub(super) similar_values: Option<SameValues>,
+    /// Shared ids that one topic also has under a second schema. Those are either keys that a join
+    /// misses, or the keys of another type of entity.
+    pub(super) ambiguous_values: Option<SameValues>,
     /// The forms that may hide `same_values`, if none were found.
     pub(super) uncompared: Option<UncomparedForms>,
 }
@@ -38,6 +41,11 @@ impl FormComparison {
             |found| select_same_entities(found, &within_a_topic, topics, shared_keys).into_iter();
         let is_fault = |ids: &DuplicateIds| !ids.may_be_intentional();
 
+        let ambiguous_values = across_topics
+            .iter()
+            .find(|ids| is_ambiguous(ids, &within_a_topic))
+            .cloned()
+            .map(SameValues);
         let mut matches = select(across_topics);
         let same_values = matches.clone().find(is_fault).map(SameValues);
         let similar_values = matches.find(DuplicateIds::may_be_intentional).map(SameValues);
@@ -45,12 +53,27 @@ impl FormComparison {
             Some(_) => None,
             None => UncomparedForms::find(&mut key_sets, |found| select(found).find(is_fault)),
         };
-        Self { same_values, similar_values, uncompared }
+        Self { same_values, similar_values, ambiguous_values, uncompared }
     }
 }
 
 fn is_across_topics(ids: &DuplicateIds) -> bool {
     ids.groups[0].topic_index != ids.groups[1].topic_index
+}
+
+/// Returns whether exactly one of the topics has ids under both of these schemas at the same time.
+///
+/// Orders with the schema ids 41 and 57 are ambiguous beside customers with only 41. Beside their
+/// own mirror they are not, because its keys have the same two schemas.
+fn is_ambiguous(across: &DuplicateIds, within_a_topic: &[DuplicateIds]) -> bool {
+    let [in_one, in_other] = across.groups.each_ref().map(|group| {
+        within_a_topic.iter().any(|within| {
+            within.groups[0].topic_index == group.topic_index
+                && within.may_be_different_types
+                && within.has_same_forms(across)
+        })
+    });
+    in_one != in_other
 }
 
 /// Returns the duplicate ids that are between the two topics, and are no coincidence.

@@ -80,15 +80,21 @@ impl<'a> TopicPair<'a> {
             },
         };
 
+        for side in sides {
+            pair.comparison.completeness.coverage.merge(side.observed().metadata().coverage);
+        }
+        pair.comparison.coverage_gap = describe_coverage_gap(sides);
+
         // Each of these steps reads the result of the step before it.
         pair.compare_keys(key_display);
         pair.forms = FormComparison::new([one, other], pair.comparison.shared_keys);
         pair.comparison.completeness.has_uncompared_forms = pair.forms.uncompared.is_some();
+        pair.comparison.has_ambiguous_values = pair.forms.ambiguous_values.is_some();
         pair.comparison.checks = pair.run_checks();
         pair.comparison.copartitioned = pair.verdict();
         pair.comparison.sentence = pair.headline();
 
-        if pair.comparison.shared_keys > 0 {
+        if pair.comparison.shared_keys > 0 && pair.comparison.deciding_gap().is_none() {
             pair.comparison.sentence.extend(sides.iter().filter_map(ComparedSide::inner_key_note));
         }
         pair.comparison.follows_third_topic =
@@ -199,6 +205,7 @@ impl<'a> TopicPair<'a> {
         let findings = [
             self.comparison.failed_checks().next().map(|_| FindingKind::NotCopartitioned),
             self.topic_with_damaged_keys().map(|_| FindingKind::DamagedKeys),
+            self.forms.ambiguous_values.as_ref().map(|_| FindingKind::NotChecked),
             self.may_agree_by_chance().then_some(FindingKind::NotChecked),
         ];
         match self
@@ -253,18 +260,8 @@ impl<'a> TopicPair<'a> {
         let [one, other] = self.names;
         let Comparison { shared_keys: shared, same_partition_keys: same, .. } = self.comparison;
         if self.comparison.copartitioned == CoPartitioned::NotTested
-            && let Some(name) = self.topic_with_damaged_keys()
+            && let Some(reason) = self.describe_input_doubt()
         {
-            return format!(
-                "cannot tell whether {one} and {other} are co-partitioned: binary keys of {name} have \
-                 replacement characters (U+FFFD)"
-            );
-        }
-
-        if self.comparison.copartitioned == CoPartitioned::NotTested
-            && let Some(forms) = &self.forms.uncompared
-        {
-            let reason = forms.describe();
             return format!("cannot tell whether {one} and {other} are co-partitioned: {reason}");
         }
 
@@ -315,6 +312,19 @@ impl<'a> TopicPair<'a> {
                 let cause = first_failure.map_or("", |check| check.failure_cause);
                 format!("{one} and {other} are not co-partitioned: {cause}")
             }
+        }
+    }
+
+    /// Returns why the topics cannot pass, even if all their shared keys agree.
+    fn describe_input_doubt(&self) -> Option<String> {
+        if let Some(gap) = &self.comparison.coverage_gap {
+            Some(gap.clone())
+        } else if let Some(name) = self.topic_with_damaged_keys() {
+            Some(format!("binary keys of {name} have replacement characters (U+FFFD)"))
+        } else if let Some(forms) = &self.forms.uncompared {
+            Some(forms.describe())
+        } else {
+            self.forms.ambiguous_values.as_ref().map(|values| values.describe(self.names))
         }
     }
 
@@ -468,10 +478,13 @@ impl<'a> TopicPair<'a> {
 
     /// Checks whether the topics serialize equal values as equal key bytes. The check fails if the
     /// same ids were found in two forms. Otherwise it is undecided if the topics share no key, or
-    /// if a topic's keys are damaged.
+    /// if a topic's keys are damaged or ambiguous.
     fn check_key_bytes(&self) -> CheckOutcome {
         if let Some(same_values) = &self.forms.same_values {
             return CheckOutcome::decided(false, same_values.describe(self.names));
+        }
+        if let Some(values) = &self.forms.ambiguous_values {
+            return CheckOutcome { passed: None, description: values.describe(self.names) };
         }
 
         let [one, other] = self.names;
@@ -492,6 +505,17 @@ impl<'a> TopicPair<'a> {
             && self.forms.uncompared.is_none();
         CheckOutcome { passed: is_proven.then_some(true), description }
     }
+}
+
+/// Describes what was not read of one of the topics. Lost keys come first, because they rule out
+/// any verdict.
+fn describe_coverage_gap(sides: &[ComparedSide<'_>; 2]) -> Option<String> {
+    let mut topics =
+        sides.each_ref().map(|side| (side.name(), side.observed().metadata().coverage));
+    topics.sort_by_key(|(_, coverage)| coverage.lost_keys.is_none());
+    topics
+        .iter()
+        .find_map(|(name, coverage)| Some(format!("in {name}, {}", coverage.describe_gap()?)))
 }
 
 /// Returns whether a topic has a single component, enough keys to trust it, and no rule that hashes

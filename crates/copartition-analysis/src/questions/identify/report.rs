@@ -173,7 +173,7 @@ impl Identified {
         let health = &self.health;
         let mut headline = health
             .dead_letter_topic
-            .map_or_else(|| self.identification.sentence.clone(), DeadLetterTopic::describe);
+            .map_or_else(|| self.inference_sentence.clone(), DeadLetterTopic::describe);
 
         if let Some(key) = &health.dominant_key {
             let key_suffix = self.context.key_display.map(|key_display| {

@@ -7,7 +7,7 @@ use crate::advice::{Advice, Diagnosis};
 use crate::answer::SCHEMA_VERSION;
 use crate::deprecated;
 use crate::forms::TwoEncodings;
-use crate::health::{Health, TopicFinding};
+use crate::health::{CheckCommand, Health, TopicFinding};
 use crate::inference::Inference;
 use crate::key::KeyDisplay;
 use crate::observed::ObservedTopic;
@@ -18,6 +18,9 @@ use crate::observed::ObservedTopic;
 pub struct Identified {
     /// The version of the JSON format.
     pub schema: u32,
+    /// Whether one known partitioner explains the topic, and the topic has no fault. Null if there
+    /// are too few or too many keys to tell, or if records could not be read.
+    pub passed: Option<bool>,
     /// The partitioner that new producers should match, as a name that every function accepts. If
     /// the producers disagree, it is the one that the fixes set. Null if none is known.
     pub partitioner: Option<&'static str>,
@@ -47,6 +50,9 @@ pub struct Identified {
     pub findings: Vec<TopicFinding>,
     #[serde(skip)]
     pub(crate) inference: Inference,
+    /// What the inference alone says. The headline adds the findings to it.
+    #[serde(skip)]
+    pub(super) inference_sentence: String,
     #[serde(skip)]
     pub(crate) health: Health,
     #[serde(skip)]
@@ -125,7 +131,9 @@ impl Identified {
 
     pub(super) fn with_context(observed: &ObservedTopic, context: ReportContext) -> Self {
         let Diagnosis { inference, health, advice } = Diagnosis::new(observed);
-        Self {
+        let mut identified = Self {
+            passed: health.status(CheckCommand::Identify).passed(),
+            inference_sentence: describe_inference(&inference, observed),
             keys_moved_by_fixes: advice.moved_keys.count,
             ids_in_two_forms: health.key_forms.ids_in_two_forms.clone(),
             ids_in_two_spellings: health.key_forms.ids_in_two_spellings.clone(),
@@ -141,17 +149,19 @@ impl Identified {
                 empty_key_records: observed.empty_key_records(),
                 sampled: observed.is_sampled(),
             },
-            identification: Identification::new(
-                &inference,
-                describe_inference(&inference, observed),
-                advice.fixes.clone(),
-            ),
+            identification: Identification::new(&inference, String::new(), advice.fixes.clone()),
             inference,
             advice,
             context,
             is_count_known: observed.is_count_known(),
             partition_records: observed.partition_records().to_vec(),
-        }
+        };
+
+        identified.identification.sentence = match observed.metadata().coverage.describe_gap() {
+            Some(gap) if identified.passed.is_none() => format!("cannot tell: {gap}"),
+            _ => identified.headline(),
+        };
+        identified
     }
 
     /// Returns a field that was not read, but would show when each of several partitioners wrote.

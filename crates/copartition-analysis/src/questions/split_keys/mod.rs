@@ -146,7 +146,7 @@ pub fn find_split_keys(observed: &ObservedTopic, key_display: &KeyDisplay) -> Sp
         ids_in_two_forms: health.key_forms.ids_in_two_forms.clone(),
         ids_in_two_spellings: health.key_forms.ids_in_two_spellings.clone(),
         split_inner_keys: health.key_forms.split_inner_keys.count,
-        passed: health.passed(CheckCommand::SplitKeys),
+        passed: health.status(CheckCommand::SplitKeys).passed(),
     };
 
     let is_missing_keys = totals.split_keys == 0 && health.completeness.is_missing_keys();

@@ -11,7 +11,7 @@ use crate::advice::{Advice, Diagnosis, format_history_argument};
 use crate::answer::SCHEMA_VERSION;
 use crate::arguments::now_millis;
 use crate::defaults;
-use crate::health::{CheckCommand, FindingKind, Health};
+use crate::health::{CheckCommand, FindingKind, Health, KeyBytesDoubt};
 use crate::inference::{Inference, Part, Verdict, infer};
 use crate::key::{HashedForm, missing_input_error};
 use crate::questions::identify::{
@@ -141,9 +141,15 @@ impl VerifyAnalysis {
         {
             health.add_finding(FindingKind::NotChecked);
         }
-        self.totals.passed = health.passed(CheckCommand::Verify);
+        self.totals.passed = health.status(CheckCommand::Verify).passed();
         if self.totals.passed.is_some() {
             return None;
+        }
+
+        if !is_within_limit
+            && let Some(KeyBytesDoubt::OtherBytes { key_format, .. }) = health.key_doubt
+        {
+            self.totals.suggested_key_format = key_format;
         }
 
         // Several reasons can apply. Report the most specific one.

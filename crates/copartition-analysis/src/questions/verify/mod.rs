@@ -34,7 +34,7 @@ use self::result::VerifyQuery;
 pub use self::result::{Mismatch, Verified, VerifiedTotals};
 use crate::advice::Diagnosis;
 use crate::analysis::Analysis;
-use crate::arguments::{MismatchLimit, PartitionCountPeriod};
+use crate::arguments::{MismatchLimit, PartitionCountPeriod, epoch_to_millis};
 use crate::defaults;
 use crate::error::Error;
 use crate::forms::HashedFormVotes;
@@ -45,7 +45,7 @@ use crate::key::{
 use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_LISTED_BYTES};
 use crate::observed::ObservedTopic;
 use crate::records::{
-    Batch, BatchPlacements, Coverage, KeyDigestMap, LineError, Record, RecordSource,
+    Batch, BatchPlacements, Coverage, KeyDigestMap, LineError, Record, RecordFilter, RecordSource,
     checked_add_records, for_each_batch, partition_range_error,
 };
 
@@ -91,8 +91,8 @@ pub struct VerifyOptions {
     /// [`PartitionCountPeriod::parse_history`]. A record must be right with the count of its time,
     /// or with any of the counts if the time is not known.
     pub history: Option<String>,
-    /// Ignores records before this time, in milliseconds since 1970, and records without a time. If
-    /// none are left, the topic passes unless keys were asked for.
+    /// Ignores records before this time, in any unit of [`epoch_to_millis`]. Every record then needs
+    /// a timestamp. If none are left, the topic passes unless keys were asked for.
     pub since: Option<i64>,
     /// Ignores the records of all other keys.
     pub only_keys: Option<HashSet<Vec<u8>>>,
@@ -115,7 +115,8 @@ impl VerifyOptions {
     /// # Errors
     ///
     /// Returns an error if the history is invalid, or does not end with `partitions`.
-    pub fn start(self, partitions: PartitionCount) -> Result<VerifyAnalysis, Error> {
+    pub fn start(mut self, partitions: PartitionCount) -> Result<VerifyAnalysis, Error> {
+        self.since = self.since.map(epoch_to_millis);
         let history =
             PartitionCountPeriod::parse_history_ending_with(self.history.as_deref(), partitions)?;
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
@@ -184,6 +185,7 @@ impl VerifyAnalysis {
     ) -> Self {
         let has_shrunk = history.iter().any(|period| period.partition_count > current_count);
         let key_memory = options.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
+        let older_records = options.since.map(|_| 0);
         let new_topic = |key_memory| {
             new_checked_topic(current_count, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
         };
@@ -214,12 +216,53 @@ impl VerifyAnalysis {
                 hashed_form: HashedForm::WholeKey,
                 dead_letters_on_source_partition: 0,
                 null_key_records: 0,
+                older_records,
+                suggested_key_format: None,
             },
             history,
             keys: has_shrunk.then(|| KeyDigestMap::with_memory_limit(key_memory / 2)),
             mismatches: Vec::new(),
             misplaced: new_topic(key_memory / 2),
         }
+    }
+
+    /// Reads a source that has no records before `since`.
+    fn read_filtered(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
+        let (mut batch, mut placements) = (Batch::new(), BatchPlacements::default());
+        while source.read(&mut batch)? {
+            // The metadata is read only during the first batches, while records are still buffered.
+            if self.buffer.is_some() {
+                self.sample.read_metadata(source);
+                self.may_have_dead_letters =
+                    self.sample.metadata().dead_letter_evidence().is_some();
+            }
+            self.add_batch(source.name(), &batch, &mut placements)
+                .map_err(|error| error.into_located_error(source))?;
+
+            // From then on, the source can read the next batch while one is being checked.
+            if self.buffer.is_none() {
+                let name = source.name().to_string();
+                for_each_batch(source, |batch| self.add_batch(&name, batch, &mut placements))?;
+                break;
+            }
+        }
+
+        // Asking a broker for the cleanup policy takes time, and only the repair steps need it.
+        // Buffered records are not classified yet, so any of them may still turn out to be wrong.
+        let may_need_repair = self.totals.wrong_records > 0 || self.buffer.is_some();
+        if may_need_repair {
+            self.sample.read_cleanup_policy(source);
+        }
+
+        let info = source.info();
+        self.coverage.merge(info.coverage());
+        self.sample.lower_key_fidelity(info.key_fidelity);
+        self.totals.older_records = self
+            .totals
+            .older_records
+            .zip(info.older_records)
+            .map(|(sum, more)| sum.saturating_add(more));
+        Ok(())
     }
 
     /// Adds the records of a batch. `placements` is a buffer that is reused for each batch.
@@ -260,9 +303,6 @@ impl VerifyAnalysis {
         is_on_source_partition: bool,
     ) -> Result<(), Error> {
         let time = record.metadata.timestamp;
-        if self.options.since.is_some_and(|since| time.is_none_or(|time| time < since)) {
-            return Ok(());
-        }
         let is_other_key =
             |only: &HashSet<Vec<u8>>| record.key.is_none_or(|key| !only.contains(key));
         if self.options.only_keys.as_ref().is_some_and(is_other_key) {
@@ -438,33 +478,8 @@ impl Analysis for VerifyAnalysis {
     type Output = Verified;
 
     fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
-        let (mut batch, mut placements) = (Batch::new(), BatchPlacements::default());
-        while source.read(&mut batch)? {
-            // The metadata is read only during the first batches, while records are still buffered.
-            if self.buffer.is_some() {
-                self.sample.read_metadata(source);
-                self.may_have_dead_letters =
-                    self.sample.metadata().dead_letter_evidence().is_some();
-            }
-            self.add_batch(source.name(), &batch, &mut placements)
-                .map_err(|error| error.into_located_error(source))?;
-
-            // From then on, the source can read the next batch while one is being checked.
-            if self.buffer.is_none() {
-                let name = source.name().to_string();
-                for_each_batch(source, |batch| self.add_batch(&name, batch, &mut placements))?;
-                break;
-            }
-        }
-
-        // Asking a broker for the cleanup policy takes time, and only the repair steps need it.
-        // Buffered records are not classified yet, so any of them may still turn out to be wrong.
-        let may_need_repair = self.totals.wrong_records > 0 || self.buffer.is_some();
-        if may_need_repair {
-            self.sample.read_cleanup_policy(source);
-        }
-        self.coverage.merge(source.info().coverage());
-        Ok(())
+        let filter = RecordFilter { since: self.options.since, ..RecordFilter::default() };
+        filter.apply(source, |filtered| self.read_filtered(filtered))
     }
 
     fn finish(mut self) -> Result<Verified, Error> {

@@ -18,6 +18,13 @@ use crate::status::Status;
 
 impl AnalysisResult for Verified {
     fn set_context(&mut self, context: &InputContext) {
+        if context.has_keyword_arguments
+            && let Some(format) = self.totals.suggested_key_format
+            && let Some(reason) = &mut self.inconclusive_reason
+        {
+            *reason += &format!("; pass key_format=\"{format}\"");
+        }
+
         self.advice.set_context(context.clone());
         let other_fixes =
             self.misplaced_identification.iter_mut().flat_map(|elsewhere| &mut elsewhere.fixes);
@@ -180,7 +187,13 @@ impl Verified {
             1 => "; 1 record has no key".into(),
             records => format!("; {records} records have no key"),
         };
-        format!("{name}{since}: {outcome}{allowed_suffix}{null_key_suffix}")
+        let older_suffix = match self.totals.older_records {
+            _ if self.query.since.is_none() || self.status() != Status::Passed => String::new(),
+            None => "; older records were not read".into(),
+            Some(1) => "; 1 older record was left out".into(),
+            Some(records) => format!("; {records} older records were left out"),
+        };
+        format!("{name}{since}: {outcome}{allowed_suffix}{null_key_suffix}{older_suffix}")
     }
 
     /// Says how the records were checked, if this is an internal topic or a dead-letter topic.

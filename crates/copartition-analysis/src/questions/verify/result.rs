@@ -108,7 +108,7 @@ pub struct VerifiedTotals {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keys_estimated: bool,
     /// Whether the number of wrong records is within the limit. Null if too few keys were checked,
-    /// if records could not be read, if a dump shows decoded keys, or if a history without times
+    /// if records could not be read, if the keys seem to be decoded, or if a history without times
     /// allows a stale partition count.
     pub passed: Option<bool>,
     /// Which bytes were hashed: itself for the whole key, or the form of one of Kafka's own topics.
@@ -120,6 +120,14 @@ pub struct VerifiedTotals {
     pub dead_letters_on_source_partition: u64,
     /// The number of records with a null key. Most partitioners leave them unassigned.
     pub null_key_records: u64,
+    /// The number of records before `since`, which were left out. Absent without `since`, and for a
+    /// live topic, whose older records are not read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub older_records: Option<u64>,
+    /// The key format to check again with, such as long, if `passed` is null because the keys seem
+    /// to have been decoded to text; otherwise absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub suggested_key_format: Option<&'static str>,
 }
 
 /// A record on a wrong partition.

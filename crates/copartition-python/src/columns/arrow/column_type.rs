@@ -62,6 +62,9 @@ pub(crate) struct ColumnType {
     pub(super) dictionary: Option<ValueLayout>,
     /// The column's position, if the arrays are tables.
     pub(super) table_position: Option<TablePosition>,
+    /// Whether the keys are text, as those of strings and UUIDs are, and not bytes or integers.
+    #[cfg_attr(not(feature = "analysis"), expect(dead_code, reason = "only topic analysis asks"))]
+    pub(crate) is_text: bool,
 }
 
 impl ColumnType {
@@ -120,7 +123,8 @@ impl ColumnType {
     pub(crate) fn from_field(field: &ArrowSchema, name: &str) -> Result<Self, Error> {
         let layout = ValueLayout::from_schema(field, name)?;
         let Some(values) = field.dictionary().map(check_not_released).transpose()? else {
-            return Ok(Self { layout, dictionary: None, table_position: None });
+            let is_text = has_text_keys(field, layout)?;
+            return Ok(Self { layout, dictionary: None, table_position: None, is_text });
         };
 
         let has_integer_indices = matches!(layout, ValueLayout::Integer(_));
@@ -128,8 +132,9 @@ impl ColumnType {
         if !has_integer_indices || has_nested_dictionary {
             return Err(Error::column("the Arrow dictionary has no integers"));
         }
-        let dictionary = Some(ValueLayout::from_schema(values, name)?);
-        Ok(Self { layout, dictionary, table_position: None })
+        let value_layout = ValueLayout::from_schema(values, name)?;
+        let is_text = has_text_keys(values, value_layout)?;
+        Ok(Self { layout, dictionary: Some(value_layout), table_position: None, is_text })
     }
 
     /// Returns whether the column's values, after any dictionary lookup, are integers.
@@ -153,6 +158,11 @@ impl ColumnType {
                       UUIDs to text with .map_elements(format, return_dtype=polars.String)";
         Err(Error::argument_type(name, EXPECTED_TYPES, actual))
     }
+}
+
+/// Returns whether a schema with this layout has a string type or the UUID extension type.
+fn has_text_keys(schema: &ArrowSchema, layout: ValueLayout) -> Result<bool, Error> {
+    Ok(layout == ValueLayout::Uuid || matches!(SchemaView::new(schema).format()?, "u" | "U" | "vu"))
 }
 
 /// Describes what the argument `name` should have been, for the error about passing a whole table.
