@@ -8,8 +8,8 @@
 
 use copartition::assign::RoundRobin;
 use copartition::{
-    Assigner, DropIn, EmptyKey, ErrorId, Keyed, NullKey, PARTITIONERS, PartitionCount, Partitioner,
-    Placement, RULES, Reduction, Rule, Unassigned, resolve,
+    Assigner, DropIn, EmptyKey, ErrorId, HashedInput, Keyed, NullKey, PARTITIONERS, PartitionCount,
+    Partitioner, Placement, RULES, Reduction, Rule, Unassigned, resolve,
 };
 
 /// The hash that is `i32::MIN` when read as signed. It has no positive counterpart in 32 bits.
@@ -29,6 +29,76 @@ fn every_rule_returns_a_partition_below_the_count() {
         }
     }
     assert_eq!(case_count, 10 * RULES.len() * keys.len());
+}
+
+#[test]
+fn a_lookup_by_name_finds_that_rule_or_partitioner() {
+    for rule in RULES {
+        assert_eq!(Rule::named(rule.name()).map(Rule::name), Some(rule.name()));
+    }
+    for partitioner in PARTITIONERS {
+        let name = partitioner.name();
+        assert_eq!(Partitioner::find(name).map(Partitioner::name), Some(name));
+    }
+    // An alias of the whole key's partitioner must not also name one that hashes a part.
+    assert!(Partitioner::named("librdkafka+before=:").unwrap().aliases().is_empty());
+}
+
+#[test]
+fn the_inline_path_places_keys_like_the_general_one() {
+    let n = partition_count(1009);
+    for partitioner in PARTITIONERS {
+        for key in [&b""[..], b"a", b"user-3"] {
+            if let Some(partition) = partitioner.place_inline(key, n) {
+                assert_eq!(partitioner.place(Some(key), n), Placement::Partition(partition));
+            }
+        }
+    }
+    let java = Partitioner::named("java").unwrap();
+    assert_eq!(java.place_inline(b"user-3", partition_count(6)), Some(5));
+}
+
+#[test]
+fn librdkafka_takes_over_only_what_it_places_like_the_drop_in() {
+    for (name, unassigned, setting, leaves_null_key) in [
+        ("java", "client", Some("murmur2_random"), true),
+        ("java", "round_robin", None, false),
+        ("librdkafka", "client", Some("consistent_random"), true),
+        ("librdkafka:murmur2", "error", Some("murmur2"), false),
+        ("kafkajs@1", "client", None, true),
+    ] {
+        let drop_in = DropIn::named(name, unassigned).unwrap();
+        assert_eq!(drop_in.librdkafka_setting(), setting, "{name} {unassigned}");
+        assert_eq!(drop_in.leaves_null_key(), leaves_null_key, "{name} {unassigned}");
+    }
+}
+
+#[test]
+fn only_rules_over_several_values_have_a_separator() {
+    assert_eq!(Rule::named("murmur2").unwrap().separator(), None);
+    assert_eq!(Rule::named("crc32-xor").unwrap().separator(), Some(b'\t'));
+}
+
+#[test]
+fn a_tool_that_hashes_other_bytes_than_the_key_says_so() {
+    let input = |name| Partitioner::named(name).unwrap().hashed_input();
+    assert_eq!(input("materialize"), HashedInput::KeyWithoutSchemaId);
+    assert!(input("materialize").can_be_the_key() && !input("maxwell").can_be_the_key());
+}
+
+#[test]
+fn two_reductions_agree_exactly_if_they_give_the_same_partitions() {
+    let reductions = [Reduction::Mask, Reduction::Unsigned, Reduction::Abs, Reduction::JavaAbs];
+    let hashes = [1, MIN_SIGNED_HASH, MIN_SIGNED_HASH + 1, u32::MAX - 1, u32::MAX];
+    for n in (1..=16).map(partition_count) {
+        for left in reductions {
+            for right in reductions {
+                let is_same =
+                    hashes.iter().all(|&hash| left.partition(hash, n) == right.partition(hash, n));
+                assert_eq!(left.agrees_with(right, n), is_same, "{left:?} {right:?} {n:?}");
+            }
+        }
+    }
 }
 
 #[test]
