@@ -8,9 +8,9 @@ import gc
 import math
 import re
 import time
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent import futures
-from contextlib import closing, suppress
+from contextlib import closing, contextmanager, suppress
 from typing import Any, TypeVar
 
 from confluent_kafka import (
@@ -229,6 +229,9 @@ class Cluster:
         With `uncommitted`, it also reads the records of open and aborted transactions. The user's
         properties replace `fetch_bytes`, but not `overrides`.
         """
+        # A response must fit the user's limit, together with the headers of all its partitions.
+        max_response_bytes = self.login.get_int("receive.message.max.bytes", 2 * fetch_bytes)
+        fetch_bytes = min(fetch_bytes, max_response_bytes // 2)
         sizes = {"fetch.max.bytes": fetch_bytes, "max.partition.fetch.bytes": fetch_bytes}
         required = {
             "group.id": group,
@@ -246,18 +249,14 @@ class Cluster:
 
     def sample_codecs(self, topic: str, starts: list[int], ends: list[int]) -> CodecLog:
         """Returns the codecs of some batches between these offsets, or none if they are unknown."""
-        unread, log = choose_sample_offsets(starts, ends), CodecLog()
-        settings = {
-            "logger": log,
-            "debug": "fetch",
-            "log_level": 7,
+        unread, log = choose_sample_offsets(starts, ends), CodecLog(self.login)
+        settings = log.to_settings() | {
             "auto.offset.reset": "earliest",
             "max.partition.fetch.bytes": _SAMPLE_FETCH_BYTES,
             "queued.min.messages": 1,
             "fetch.wait.max.ms": 1,
         }
         consumer = self.create_consumer(f"copy-{topic}", uncommitted=True, overrides=settings)
-        # If Ctrl-C raises an exception inside the logger, closing the consumer can hang.
         with defer_signals("SIGINT") as signals, closing(consumer):
             while step := {partition: left.pop() for partition, left in unread.items() if left}:
                 consumer.assign([TopicPartition(topic, *position) for position in step.items()])
@@ -265,7 +264,7 @@ class Cluster:
                     messages = self._fetch(consumer, topic, signals)
                     if signals or not messages or any(map(_is_failure, messages)):
                         # Reading the topic will report the problem, if it lasts.
-                        return CodecLog()
+                        return CodecLog(self.login)
                     for partition in {message.partition() for message in messages} & step.keys():
                         consumer.incremental_unassign([TopicPartition(topic, partition)])
                         del step[partition]
@@ -276,24 +275,31 @@ class Cluster:
         return any(self.read(topic.name, starts, topic.ends, uncommitted=uncommitted))
 
     def read(
-        self, topic: str, starts: list[int], ends: list[int], *, uncommitted: bool = False
-    ) -> Iterator[list[Record]]:
+        self,
+        topic: str,
+        starts: list[int],
+        ends: list[int],
+        *,
+        uncommitted: bool = False,
+        log: CodecLog | None = None,
+    ) -> Generator[list[Record], None, None]:
         """Yields all records from `starts` to `ends` in batches, or raises.
 
         It waits for open transactions unless `uncommitted` is set, which also yields aborted
-        records. A batch can be empty.
+        records. A batch can be empty. `log` gets the codec of each record before it is yielded.
         """
         unread = {partition for partition, end in enumerate(ends) if starts[partition] < end}
         if not unread:
             return
         positions, start_total = list(starts), sum(starts)
-        fetch_bytes = self._choose_fetch_bytes(topic, starts, ends)
+        consumer = self.create_consumer(
+            f"copy-{topic}",
+            uncommitted=uncommitted,
+            fetch_bytes=self._choose_fetch_bytes(topic, starts, ends),
+            overrides=log.to_settings() if log else None,
+        )
         with (
-            closing(
-                self.create_consumer(
-                    f"copy-{topic}", uncommitted=uncommitted, fetch_bytes=fetch_bytes
-                )
-            ) as consumer,
+            _closing_uninterrupted(consumer),
             ProgressMeter(f"reading {topic}", sum(ends) - start_total) as meter,
             explain_denial("Read", "topic", topic),
         ):
@@ -301,7 +307,8 @@ class Cluster:
                 [TopicPartition(topic, partition, starts[partition]) for partition in unread]
             )
             while unread:
-                messages = self._fetch(consumer, topic)
+                with defer_signals("SIGINT") as signals:
+                    messages = self._fetch(consumer, topic, signals)
                 if not messages:
                     self.require_login()
                     raise CopyError(
@@ -460,6 +467,16 @@ class Cluster:
 
     def _create_admin(self) -> AdminClient:
         return AdminClient(self.config, error_cb=self._errors.append)
+
+
+@contextmanager
+def _closing_uninterrupted(consumer: Consumer) -> Iterator[None]:
+    """Closes a consumer after the block. Closing calls its logger, so Ctrl-C has to wait."""
+    try:
+        yield
+    finally:
+        with defer_signals("SIGINT"):
+            consumer.close()
 
 
 def _is_failure(message: Any) -> bool:

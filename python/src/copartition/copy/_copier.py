@@ -19,7 +19,7 @@ from copartition import Partitioner
 from copartition.copy._audit import audit_progress
 from copartition.copy._backlog import Backlog, Origin
 from copartition.copy._cluster import Cluster
-from copartition.copy._codecs import GZIP, choose_codec
+from copartition.copy._codecs import GZIP, CodecLog, choose_codec
 from copartition.copy._console import CopyError, ProgressMeter, format_count, print_note
 from copartition.copy._destination import Destination, RecordTooLargeError
 from copartition.copy._hashed_input import print_hashed_input
@@ -55,14 +55,29 @@ def copy(options: Options) -> None:
     with Login(options.config, options.properties, options.token_command, options.timeout) as login:
         cluster = Cluster(options.bootstrap, login, options.timeout)
         explicit_codec = cluster.config.get("compression.type")
-        copier = _Copier(cluster, options, explicit_codec)
-        try:
-            copier.run()
-        except RecordTooLargeError:
-            if explicit_codec or copier.codec == GZIP:
-                raise
-            # The record may fit if it is compressed. A producer cannot change its codec.
-            _Copier(cluster, options, GZIP).run()
+        codec, copied = explicit_codec, 0
+        # A producer cannot change its codec, so the run starts again if it needs another one. That
+        # happens at most twice: from none to the old topic's codec, and from there to gzip.
+        while True:
+            copier = _Copier(cluster, options, codec)
+            try:
+                copier.run(copied)
+                return
+            except _CodecMismatchError as error:
+                codec, reason = error.codec, f"{options.old} has batches with another codec"
+            except RecordTooLargeError:
+                if explicit_codec or copier.codec == GZIP:
+                    raise
+                codec, reason = GZIP, "a large record may fit if it is compressed"
+            copied += copier.written_count
+            print_note(f"starting again with {codec}, because {reason}")
+
+
+class _CodecMismatchError(Exception):
+    """The records that were read need `codec`, and the writer has another one."""
+
+    def __init__(self, codec: str) -> None:
+        self.codec = codec
 
 
 def _now() -> int:
@@ -80,6 +95,7 @@ class _Copier:
     def __init__(self, cluster: Cluster, options: Options, codec: str | None) -> None:
         self._cluster, self._options = cluster, options
         self._started_at = _now()
+        self.written_count = 0
         self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
         if self._new.under_min_isr:
             print_note(f"{format_under_min_isr(self._new)}. A copy has to wait for them")
@@ -106,13 +122,15 @@ class _Copier:
         if is_default and (options.dry_run or self._progress.offsets == self._old.starts):
             warn_if_default_mismatches(cluster, self._old, "java")
 
-    def run(self) -> None:
-        """Copies up to the old topic's ends as of the start of the run, and prints the result."""
+    def run(self, copied: int) -> None:
+        """Copies up to the old topic's ends as of the start of the run, and prints the result.
+
+        `copied` is the number of records that were written before a restart with another codec.
+        """
         old, new, progress = self._old, self._new, self._progress
-        copied = 0
         if self._stamp.rank:
             # Ranks depend on a round's ends, so an interrupted round is finished with its own ends.
-            copied = self._copy_round(progress.offsets, progress.ends)
+            copied += self._copy_round(progress.offsets, progress.ends)
 
         # A dry run has not advanced the offsets, so it computes where the next round would start.
         current = self._progress if self._writer else progress.advanced_to(progress.ends)
@@ -121,7 +139,8 @@ class _Copier:
         print(
             f"{'copied' if self._writer else 'would copy'} {format_count(copied, 'record')} "
             f"from {old.name} to {new.name} "
-            f"({self._stamp.partitioner}, {format_count(new.partitions, 'partition')})"
+            f"({self._stamp.partitioner}, {format_count(new.partitions, 'partition')}), "
+            f"with compression.type={self.codec}"
         )
         if self._stamp.has_aborted:
             print_note(
@@ -156,6 +175,7 @@ class _Copier:
             self._stamp = replace(self._stamp, rank="")
             if self._writer:
                 self._write_backlog(self._writer, backlog, ends)
+                self.written_count += backlog.uncopied_count
             self._finish_round(ends)
             return backlog.uncopied_count
 
@@ -206,15 +226,22 @@ class _Copier:
         destination = Destination(old, new, str(self._stamp.partitioner), self.codec, options.allow)
         retention = None if "retention" in options.allow else RetentionCheck(cluster, old, new)
 
+        # gzip suits any topic, and the user's own choice is final.
+        is_codec_final = self.codec == GZIP or "compression.type" in cluster.login.properties
+        log = None if is_codec_final else CodecLog(cluster.login)
+
         count = 0
-        for records in cluster.read(old.name, starts, ends):
-            count += len(records)
-            if self._progress.skips:
-                records = self._remove_skipped(records, backlog)
-            new_partitions = destination.place(records)
-            backlog.add(records, new_partitions, destination.check_size)
-            if retention:
-                retention.add(records, new_partitions)
+        with closing(cluster.read(old.name, starts, ends, log=log)) as batches:
+            for records in batches:
+                if log and (codec := choose_codec(log.codecs | {self.codec}, new)) != self.codec:
+                    raise _CodecMismatchError(codec)
+                count += len(records)
+                if self._progress.skips:
+                    records = self._remove_skipped(records, backlog)
+                new_partitions = destination.place(records)
+                backlog.add(records, new_partitions, destination.check_size)
+                if retention:
+                    retention.add(records, new_partitions)
 
         cluster.require_unchanged(old)
         destination.check_records()

@@ -5,7 +5,7 @@ import time
 from typing import NamedTuple
 
 from copartition.copy._cluster import Cluster
-from copartition.copy._console import CopyError
+from copartition.copy._console import CopyError, print_note
 from copartition.copy._topic import Record, Topic
 
 # Estimated bytes that Kafka stores per record besides its key, value and headers.
@@ -40,6 +40,7 @@ class RetentionCheck:
         self._oldest_lost_time = math.inf
         # The uncompressed bytes that the copy adds to each new partition.
         self._sizes = [0] * new.partitions
+        self._record_count = 0
         self._snapshots = []
         retention_ms = new.retention("ms")
         # Nothing expires if the retention is unlimited, or if the broker assigns new timestamps.
@@ -66,7 +67,8 @@ class RetentionCheck:
                     and not is_protected[new_partition]
                 ):
                     self._oldest_lost_time = min(self._oldest_lost_time, timestamp)
-        if self._new.retention("bytes") < math.inf:
+        if min(self._old.retention("bytes"), self._new.retention("bytes")) < math.inf:
+            self._record_count += len(records)
             for (key, value, headers, *_), new_partition in zip(
                 records, new_partitions, strict=True
             ):
@@ -84,6 +86,25 @@ class RetentionCheck:
         if max(self._sizes) > new.retention("bytes"):
             size = max(self._sizes)
             self._refuse("retention.bytes", f"A partition gets {size:,} bytes before compression")
+        if self._record_count:
+            self._warn_if_old_limit_is_too_low()
+
+    def _warn_if_old_limit_is_too_low(self) -> None:
+        """Warns if giving the new topic the old one's retention.bytes might delete records."""
+        old, new = self._old, self._new
+        # The records of earlier runs are not read, so they count with this run's average size.
+        average_size = sum(self._sizes) / self._record_count
+        largest = max(
+            added + (end - start) * average_size
+            for added, start, end in zip(self._sizes, new.starts, new.ends, strict=True)
+        )
+        if largest > old.retention("bytes"):
+            print_note(
+                f"retention.bytes={old.retention('bytes')} of {old.name} might not hold the copy: "
+                f"a partition of {new.name} will have about {largest:,.0f} bytes before "
+                f"compression. Before you limit {new.name}, find its largest partition with "
+                "kafka-log-dirs.sh, and choose a limit above that size, or Kafka deletes records"
+            )
 
     def _refuse(self, setting: str, reason: str) -> None:
         raise CopyError(

@@ -4,7 +4,7 @@ import os
 from unittest import mock
 
 import pytest
-from copy_lab import Lab, Record, by_key
+from copy_lab import Lab, Record, after_first_transaction, by_key
 from kafka.record import MemoryRecords
 
 from copartition.copy import _cluster
@@ -34,8 +34,9 @@ def stored_codecs(broker, topic):
     ("old_codecs", "flags", "expected"),
     [
         *(([codec], [], codec) for codec in CODECS),
-        (["zstd", "none"], [], "gzip"),
-        (["none", "lz4"], [], "gzip"),
+        (["zstd", "none"], [], "zstd"),
+        (["none", "lz4"], [], "lz4"),
+        (["lz4"], ["-X", "compression.type=none"], "none"),
         (["none"], ["-X", "compression.codec=lz4"], "lz4"),
     ],
 )
@@ -44,9 +45,55 @@ def test_the_copy_has_the_old_codec_or_else_gzip(lab, broker, old_codecs, flags,
     for codec in old_codecs:
         lab.send(old, RECORDS, codec, transaction=old).commit_transaction(120)
     assert stored_codecs(broker, old) == set(old_codecs)
-    lab.run(old, new, "-P", "java", *flags)
+    assert f"with compression.type={expected}" in lab.run(old, new, "-P", "java", *flags)
     assert stored_codecs(broker, new) == {expected}
     assert by_key(lab.read(new)) == by_key(lab.read(old))
+
+
+def hide_batches(lab, topic, codecs):
+    """Writes one compressed record for each codec, at offsets that no sample reaches."""
+    filler = [Record(b"key-%d" % number, b"v" * 1000) for number in range(500)]
+    for codec in [*codecs, *["none"] * (8 - len(codecs))]:
+        lab.send(topic, filler[:250])
+        lab.send(topic, [Record(b"job", bytes(1000))], codec)
+        lab.send(topic, filler[250:])
+    return 8 * (len(filler) + 1)
+
+
+@pytest.mark.parametrize(("hidden", "expected"), [(["zstd"], "zstd"), (["lz4", "zstd"], "gzip")])
+def test_a_codec_that_the_samples_miss_is_found_before_any_write(lab, broker, hidden, expected):
+    old, new = lab.topic(1), lab.topic(2)
+    count = hide_batches(lab, old, hidden)
+    printed = lab.run(old, new, "-P", "java", "-X", "max.partition.fetch.bytes=1000")
+    assert f"starting again with {expected}" in printed and f"copied {count:,} records" in printed
+    assert stored_codecs(broker, new) == {expected}
+    assert by_key(lab.read(new)) == by_key(lab.read(old))
+
+
+def test_a_resumed_copy_can_change_its_codec(lab, broker):
+    def interrupt():
+        raise KeyboardInterrupt
+
+    old, new = lab.topic(1, [Record(b"k", b"%d" % number) for number in range(20)]), lab.topic(2)
+    with after_first_transaction(interrupt):
+        lab.run(old, new, "-P", "java", "--transaction-records=10", status=130)
+    count = hide_batches(lab, old, ["none", "lz4"])
+    printed = lab.run(old, new, "-X", "max.partition.fetch.bytes=1000")
+    assert f"copied {count + 10:,} records" in printed
+    assert stored_codecs(broker, new) == {"none", "lz4"}
+    assert by_key(lab.read(new)) == by_key(lab.read(old))
+
+
+def test_the_readers_log_is_printed_only_on_request(lab):
+    old, new = lab.topic(2, RECORDS), lab.topic(1)
+    assert "#consumer" not in lab.run(old, new, "--dry-run")
+    assert "Sent FetchRequest" in lab.run(old, new, "--dry-run", "-X", "debug=protocol")
+
+
+def test_fetches_fit_the_users_limit_for_responses(lab):
+    old, new = lab.topic(2, RECORDS * 25), lab.topic(2)
+    for flags in ([], ["--check"]):
+        lab.run(old, new, "-X", "receive.message.max.bytes=2097152", *flags)
 
 
 @pytest.mark.parametrize("codec", ["none", "zstd"])

@@ -68,20 +68,25 @@ signal.signal(signal.SIGHUP, getattr(signal, sys.argv[1]))
 Writer._update_ends = advance_later
 sys.exit(main(sys.argv[2:]))
 """
-# This copy gets Ctrl-C when librdkafka first calls its logger with the text of the first argument.
+# This copy gets Ctrl-C when librdkafka calls a logger with the text of the first argument. The second
+# argument counts the loggers: 1 is the sample's, and 2 is the reader's.
 INTERRUPT_LOGGER = """
 import signal, sys
 from copartition.copy.__main__ import main
 from copartition.copy._codecs import CodecLog
 
-def interrupt(*arguments, log=CodecLog.log):
-    if sys.argv[1] in arguments[-1]:
+loggers = set()
+
+def interrupt(logger, *arguments, log=CodecLog.log):
+    loggers.add(logger)
+    log(logger, *arguments)
+    if sys.argv[1] in arguments[-1] and len(loggers) == int(sys.argv[2]):
         CodecLog.log = log
         signal.raise_signal(signal.SIGINT)
 
 signal.signal(signal.SIGINT, signal.default_int_handler)
 CodecLog.log = interrupt
-sys.exit(main(sys.argv[2:]))
+sys.exit(main(sys.argv[3:]))
 """
 
 
@@ -319,9 +324,10 @@ def test_a_record_that_takes_too_long_under_the_quota_needs_a_higher_timeout(lab
 
 
 @pytest.mark.parametrize("line", ["Fetch topic", "Enqueue"])
-def test_ctrl_c_inside_the_logger_stops_the_copy_and_the_next_run_finishes_it(lab, line):
+@pytest.mark.parametrize("logger", ["1", "2"])
+def test_ctrl_c_inside_the_logger_stops_the_copy_and_the_next_run_finishes_it(lab, line, logger):
     old, new = lab.topic(2, numbered(0, 20)), lab.topic(3)
-    command = [sys.executable, "-c", INTERRUPT_LOGGER, line, lab.bootstrap, old, new]
+    command = [sys.executable, "-c", INTERRUPT_LOGGER, line, logger, lab.bootstrap, old, new]
     copier = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
     assert copier.returncode == 130, copier.stderr
     assert "copied 20 records" in lab.run(old, new, "-P", "java")
