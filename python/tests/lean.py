@@ -6,9 +6,9 @@ The file name does not start with `test_`, so pytest runs it only when it is nam
 import pytest
 
 import copartition
-from copartition.copy._console import CopyError
-from copartition.copy._hashed_input import print_hashed_input
-from copartition.copy._login import Login
+from copartition.copy._kafka.login import Login
+from copartition.copy._shared.console import CopyError
+from copartition.copy._write.hashed_input import print_hashed_input
 
 # The arguments `keys`, `observed` and `partitions`.
 RECORDS = (["user-3"], [5], 6)

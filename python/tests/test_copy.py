@@ -11,18 +11,18 @@ from pathlib import Path
 import pytest
 
 from copartition import Partitioner
-from copartition.copy._backlog import Backlog
-from copartition.copy._comparison import Comparison, Finding
-from copartition.copy._console import CannotTellError, CopyError
-from copartition.copy._evidence import TopicEvidence
-from copartition.copy._hashed_input import partition_keys
-from copartition.copy._keys import format_key, key_id
-from copartition.copy._login import Login
-from copartition.copy._options import parse_options
-from copartition.copy._progress import MAX_SKIPS, Progress, Stamp, decode, encode
-from copartition.copy._rounds import MAX_BOUNDARIES, Rounds
-from copartition.copy._sorter import ExternalSorter
-from copartition.copy._topic import KEY, OFFSET, PARTITION, Record, Topic
+from copartition.copy._compare.comparison import Comparison, Finding
+from copartition.copy._compare.evidence import TopicEvidence
+from copartition.copy._kafka.login import Login
+from copartition.copy._shared.console import CannotTellError, CopyError
+from copartition.copy._shared.keys import format_key, key_id
+from copartition.copy._shared.options import parse_options
+from copartition.copy._shared.progress import MAX_SKIPS, Progress, Stamp, decode, encode
+from copartition.copy._shared.rounds import MAX_BOUNDARIES, Rounds
+from copartition.copy._shared.sorter import ExternalSorter
+from copartition.copy._shared.topic import KEY, OFFSET, PARTITION, Record, Topic
+from copartition.copy._write.backlog import Backlog
+from copartition.copy._write.hashed_input import partition_keys
 
 COMPACT = {"cleanup.policy": "compact"}
 

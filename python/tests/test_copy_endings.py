@@ -11,8 +11,7 @@ from unittest import mock
 import pytest
 
 from copartition.copy import __main__ as program
-from copartition.copy import _pacer
-from copartition.copy._pacer import TransactionPacer
+from copartition.copy._write.pacer import TransactionPacer
 
 # This runs the copier with threads that end late, as on a busy machine. Exit handlers run in
 # reverse order, so the clients are counted after the copier's own handlers.
@@ -82,7 +81,9 @@ class ThrottledProducer:
             ((chunk, b"%d" % (index + 1)) for index in range(chunks)), self.flush, partitions
         )
         transactions, taken = [], 0
-        with mock.patch.object(_pacer, "time", SimpleNamespace(monotonic=lambda: self.now)):
+        with mock.patch(
+            "copartition.copy._write.pacer.time", SimpleNamespace(monotonic=lambda: self.now)
+        ):
             while pacer.has_more:
                 began, before = self.now, taken
                 for contents in pacer.next_transaction(max_records, 10):

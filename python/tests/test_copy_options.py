@@ -2,7 +2,7 @@
 
 import pytest
 
-from copartition.copy._options import parse_options
+from copartition.copy._shared.options import parse_options
 
 
 def run(line: str, status: int, capsys: pytest.CaptureFixture[str]) -> str:

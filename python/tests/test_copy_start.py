@@ -5,15 +5,15 @@ from typing import Any
 
 import pytest
 
-from copartition.copy._audit import ProgressAudit
-from copartition.copy._console import CopyError
-from copartition.copy._correction import correct_start
-from copartition.copy._evidence import TopicEvidence
-from copartition.copy._options import Options, parse_options
-from copartition.copy._progress import MAX_SKIPS, Progress, Stamp
-from copartition.copy._rounds import Rounds
-from copartition.copy._start import ClusterState, StartPoint, decide_start
-from copartition.copy._topic import Record, Topic
+from copartition.copy._compare.evidence import TopicEvidence
+from copartition.copy._resume.audit import ProgressAudit
+from copartition.copy._resume.correction import correct_start
+from copartition.copy._resume.start import ClusterState, StartPoint, decide_start
+from copartition.copy._shared.console import CopyError
+from copartition.copy._shared.options import Options, parse_options
+from copartition.copy._shared.progress import MAX_SKIPS, Progress, Stamp
+from copartition.copy._shared.rounds import Rounds
+from copartition.copy._shared.topic import Record, Topic
 
 # A finished run has copied 10 of 15 records, and its transaction marker is at offset 10.
 OLD, NEW = Topic("old", "1", {}, [0], [15]), Topic("new", "2", {}, [0], [11])

@@ -7,8 +7,8 @@ import traceback
 from importlib.util import find_spec
 
 from copartition import Error
-from copartition.copy._console import CannotTellError, CopyError, print_note, write_stderr
-from copartition.copy._options import Options, parse_options
+from copartition.copy._shared.console import CannotTellError, CopyError, print_note, write_stderr
+from copartition.copy._shared.options import Options, parse_options
 
 _EXIT_SUCCESS = 0
 _EXIT_CHECK_FAILED = 1
@@ -80,9 +80,9 @@ def _run(options: Options) -> int:
     # These imports are deferred so that --help works without confluent-kafka.
     from confluent_kafka import KafkaException
 
-    from copartition.copy._check import check
-    from copartition.copy._copier import copy
-    from copartition.copy._kafka_errors import format_kafka_error
+    from copartition.copy._commands.check import check
+    from copartition.copy._commands.copier import copy
+    from copartition.copy._kafka.kafka_errors import format_kafka_error
 
     try:
         if options.check:

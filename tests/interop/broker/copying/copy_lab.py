@@ -29,7 +29,7 @@ from topic import Topic
 from waiting import wait_until
 
 from copartition.copy.__main__ import main
-from copartition.copy._writer import Writer
+from copartition.copy._write.writer import Writer
 
 START = 1_700_000_000_000
 COMPACT = {"cleanup.policy": "compact"}

@@ -4,14 +4,16 @@ import contextlib
 import io
 import multiprocessing
 
-from copartition.copy import _copier
 from copartition.copy.__main__ import main
-from copartition.copy._cluster import Cluster
-from copartition.copy._writer import Writer
+from copartition.copy._commands import copier
+from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._write.writer import Writer
 
 # A fork of a server that has the modules starts much faster than a new interpreter.
 _PROCESSES = multiprocessing.get_context("forkserver")
-_PROCESSES.set_forkserver_preload(["copartition.copy._check", "copartition.copy._copier"])
+_PROCESSES.set_forkserver_preload(
+    ["copartition.copy._commands.check", "copartition.copy._commands.copier"]
+)
 
 
 def run(arguments, at_event=lambda event: False, days_later=0):
@@ -37,8 +39,8 @@ def run(arguments, at_event=lambda event: False, days_later=0):
 
 
 def _run(arguments, parent, days_later):
-    now = _copier._now
-    _copier._now = lambda: now() + days_later * 86_400_000
+    now = copier._now
+    copier._now = lambda: now() + days_later * 86_400_000
     read, send_offsets, commit = Cluster.read, Writer._send_offsets, Writer.commit
 
     def wait(event):

@@ -28,8 +28,8 @@ from kafka import KafkaProducer
 from test_copy_topic import PROGRAM
 from waiting import wait_until
 
-from copartition.copy._cluster import Cluster
-from copartition.copy._login import Login
+from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._kafka.login import Login
 
 SMALL_STEPS = ("--transaction-records", "10")
 NOISE = random.Random(1).randbytes(1_500_000)

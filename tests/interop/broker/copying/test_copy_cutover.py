@@ -11,9 +11,10 @@ from confluent_kafka import Producer
 from copy_lab import COMPACT, START, Lab, Record, after_first_transaction, numbered
 from waiting import wait_until
 
-from copartition.copy import _copier, _rounds
-from copartition.copy._cluster import Cluster
-from copartition.copy._login import Login
+from copartition.copy._commands import copier
+from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._kafka.login import Login
+from copartition.copy._shared import rounds
 
 LEFTOVERS = ("--check", "--dry-run")
 NEWER, DELAYED = Record(b"k", b"newer", 0, START + 50), Record(b"k", b"delayed", 1, START + 40)
@@ -65,7 +66,7 @@ def test_a_compacted_copy_that_began_in_the_order_of_arrival_resumes(lab):
     lab.send(old, [DELAYED, DELAYED._replace(value=b"last", timestamp=START + 41)])
     # Version 0.1.0 ordered a compacted topic like a plain one, and stored that as version 1.
     with (
-        mock.patch.object(_copier, "compares_last_values", return_value=False),
+        mock.patch.object(copier, "compares_last_values", return_value=False),
         after_first_transaction(lambda: signal.raise_signal(signal.SIGINT)),
     ):
         lab.run(old, new, "--transaction-records=1", status=130)
@@ -84,7 +85,7 @@ def test_a_value_that_0_1_0_replaced_is_listed_until_it_is_sent_again(lab, parti
     old, new = lab.topic(3, [NEWER], config=COMPACT), lab.topic(1, config=COMPACT)
     lab.run(old, new, "-P", "java")
     lab.send(old, [DELAYED])
-    with mock.patch.object(_copier, "compares_last_values", return_value=False):
+    with mock.patch.object(copier, "compares_last_values", return_value=False):
         lab.run(old, new)
     lab.send(old, [Record(b"k", b"also delayed", partition, START + 41)])
     lab.run(old, new)
@@ -164,7 +165,7 @@ def test_records_are_delayed_past_two_interrupted_runs_and_a_new_partition(lab):
 
 
 def test_more_runs_than_the_progress_has_room_for(lab, monkeypatch):
-    monkeypatch.setattr(_rounds, "MAX_BOUNDARIES", 2)
+    monkeypatch.setattr(rounds, "MAX_BOUNDARIES", 2)
     old, new = copied_topics(lab)
     for run in (1, 2, 3):
         lab.send(old, [Record(b"k", b"%d" % run, run % 2, START - run)])

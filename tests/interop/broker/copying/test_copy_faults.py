@@ -29,8 +29,8 @@ from kafka_broker import cluster_at
 from topic import Topic
 from waiting import wait_until
 
-from copartition.copy._cluster import Cluster
-from copartition.copy._login import Login
+from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._kafka.login import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 RECORDS, KILLS = (1_000_000, 20) if IS_FULL else (10_000, 4)

@@ -26,8 +26,8 @@ from copy_lab import START, Lab, Record, after_first_transaction, by_key, number
 from kafka_broker import Broker, jars
 from waiting import wait_until
 
-from copartition.copy._cluster import Cluster
-from copartition.copy._login import Login
+from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._kafka.login import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 SECURED = """\
@@ -53,8 +53,8 @@ PERMISSION = re.compile(r"(\w+) on the (topic|group|transactional id) ([\w+-]+)"
 ON_TERMINAL = """
 import contextlib, fcntl, os, signal, sys, termios
 from copartition.copy.__main__ import main
-from copartition.copy._console import print_note
-from copartition.copy._writer import Writer
+from copartition.copy._shared.console import print_note
+from copartition.copy._write.writer import Writer
 
 def advance_later(*arguments, advance=Writer._update_ends):
     print_note("waiting")
@@ -68,12 +68,12 @@ signal.signal(signal.SIGHUP, getattr(signal, sys.argv[1]))
 Writer._update_ends = advance_later
 sys.exit(main(sys.argv[2:]))
 """
-# This copy gets Ctrl-C when librdkafka calls a logger with the text of the first argument. The second
-# argument counts the loggers: 1 is the sample's, and 2 is the reader's.
+# This copy gets Ctrl-C when librdkafka calls a logger with the text of the first argument. The
+# second argument counts the loggers: 1 is the sample's, and 2 is the reader's.
 INTERRUPT_LOGGER = """
 import signal, sys
 from copartition.copy.__main__ import main
-from copartition.copy._codecs import CodecLog
+from copartition.copy._kafka.codecs import CodecLog
 
 loggers = set()
 

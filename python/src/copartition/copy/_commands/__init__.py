@@ -1,0 +1,1 @@
+"""What the copier does for its arguments: a copy, `--check`, or `--check --dry-run`."""

@@ -1,0 +1,1 @@
+"""Decides where a run starts, and whether the stored progress can be trusted."""

@@ -1,0 +1,1 @@
+"""Places, sorts and checks the uncopied records, and writes them in transactions."""

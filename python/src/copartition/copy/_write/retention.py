@@ -1,0 +1,114 @@
+"""Refuses a copy if the new topic's retention would delete records that the old topic keeps."""
+
+import math
+import time
+from typing import NamedTuple
+
+from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._shared.console import CopyError, print_note
+from copartition.copy._shared.topic import Record, Topic
+
+# Estimated bytes that Kafka stores per record besides its key, value and headers.
+_RECORD_OVERHEAD = 12
+_MILLISECONDS_PER_HOUR = 3_600_000
+
+
+class _RetentionSnapshot(NamedTuple):
+    """What retention.ms deletes and keeps in both topics at one point in time."""
+
+    # The new topic deletes records before this time, unless a younger one precedes them.
+    expired_before: float
+    # This says for each new partition whether it already has such a younger record.
+    is_protected: list[bool]
+    # The old topic keeps all records from these offsets on.
+    kept_from: list[int]
+
+
+class RetentionCheck:
+    """Finds records that the new topic would delete too early, even with equal settings.
+
+    Kafka deletes a partition from its start, so a record with an old timestamp stays as long as a
+    younger one precedes it. The copy sorts by time, which takes that protection away.
+
+    For example, with a retention of one day, a week-old record that follows today's record is kept
+    in the old topic, but would be the first record of an empty new partition, and be deleted.
+    """
+
+    def __init__(self, cluster: Cluster, old: Topic, new: Topic) -> None:
+        self._old, self._new, self._now = old, new, time.time() * 1000
+        # The lowest timestamp among the records that would be deleted too early.
+        self._oldest_lost_time = math.inf
+        # The uncompressed bytes that the copy adds to each new partition.
+        self._sizes = [0] * new.partitions
+        self._record_count = 0
+        self._snapshots = []
+        retention_ms = new.retention("ms")
+        # Nothing expires if the retention is unlimited, or if the broker assigns new timestamps.
+        if retention_ms < self._now and not new.uses_log_append_time:
+            # The later moment covers records that would be deleted soon after the copy.
+            for moment in (self._now, self._now + retention_ms / 2):
+                first_unexpired = cluster.offsets_for_time(new, moment - retention_ms)
+                is_protected = [
+                    offset < end for offset, end in zip(first_unexpired, new.ends, strict=True)
+                ]
+                kept_from = cluster.offsets_for_time(old, old.safely_retained_since(moment))
+                self._snapshots.append(
+                    _RetentionSnapshot(moment - retention_ms, is_protected, kept_from)
+                )
+
+    def add(self, records: list[Record], new_partitions: list[int]) -> None:
+        """Notes the ages and the sizes of records. `new_partitions` has their new partitions."""
+        for expired_before, is_protected, kept_from in self._snapshots:
+            for record, new_partition in zip(records, new_partitions, strict=True):
+                _, _, _, timestamp, partition, offset = record
+                if (
+                    0 <= timestamp < expired_before
+                    and offset >= kept_from[partition]
+                    and not is_protected[new_partition]
+                ):
+                    self._oldest_lost_time = min(self._oldest_lost_time, timestamp)
+        if min(self._old.retention("bytes"), self._new.retention("bytes")) < math.inf:
+            self._record_count += len(records)
+            for (key, value, headers, *_), new_partition in zip(
+                records, new_partitions, strict=True
+            ):
+                parts = [key, value, *(part for header in headers or () for part in header)]
+                self._sizes[new_partition] += (
+                    sum(len(part) for part in parts if part) + _RECORD_OVERHEAD
+                )
+
+    def check(self) -> None:
+        """Raises if the new topic could delete some of the added records too early."""
+        new = self._new
+        if self._oldest_lost_time < math.inf:
+            hours = (self._now - self._oldest_lost_time) / _MILLISECONDS_PER_HOUR
+            self._refuse("retention.ms", f"Their times are up to {hours:,.1f} hours old")
+        if max(self._sizes) > new.retention("bytes"):
+            size = max(self._sizes)
+            self._refuse("retention.bytes", f"A partition gets {size:,} bytes before compression")
+        if self._record_count:
+            self._warn_if_old_limit_is_too_low()
+
+    def _warn_if_old_limit_is_too_low(self) -> None:
+        """Warns if giving the new topic the old one's retention.bytes might delete records."""
+        old, new = self._old, self._new
+        # The records of earlier runs are not read, so they count with this run's average size.
+        average_size = sum(self._sizes) / self._record_count
+        largest = max(
+            added + (end - start) * average_size
+            for added, start, end in zip(self._sizes, new.starts, new.ends, strict=True)
+        )
+        if largest > old.retention("bytes"):
+            print_note(
+                f"retention.bytes={old.retention('bytes')} of {old.name} might not hold the copy: "
+                f"a partition of {new.name} will have about {largest:,.0f} bytes before "
+                f"compression. Before you limit {new.name}, find its largest partition with "
+                "kafka-log-dirs.sh, and choose a limit above that size, or Kafka deletes records"
+            )
+
+    def _refuse(self, setting: str, reason: str) -> None:
+        raise CopyError(
+            f"with {setting}={self._new.config.get(setting)}, {self._new.name} can delete records "
+            f"that {self._old.name} keeps. {reason}. Set its {setting}=-1 for as long as you need "
+            "them. If you do not need them, use --allow retention"
+        )
