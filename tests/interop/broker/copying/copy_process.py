@@ -6,7 +6,7 @@ import multiprocessing
 
 from copartition.copy.__main__ import main
 from copartition.copy._commands import copier
-from copartition.copy._kafka.cluster import Cluster
+from copartition.copy._kafka import reader
 from copartition.copy._write.writer import Writer
 
 # A fork of a server that has the modules starts much faster than a new interpreter.
@@ -41,7 +41,7 @@ def run(arguments, at_event=lambda event: False, days_later=0):
 def _run(arguments, parent, days_later):
     now = copier._now
     copier._now = lambda: now() + days_later * 86_400_000
-    read, send_offsets, commit = Cluster.read, Writer._send_offsets, Writer.commit
+    read, send_offsets, commit = reader.read, Writer._send_offsets, Writer.commit
 
     def wait(event):
         parent.send(event)
@@ -59,7 +59,7 @@ def _run(arguments, parent, days_later):
         commit(*more)
         wait("committed")
 
-    Cluster.read, Writer._send_offsets = read_later, send_offsets_later
+    reader.read, Writer._send_offsets = read_later, send_offsets_later
     Writer.commit = commit_and_wait
     printed = io.StringIO()
     with contextlib.redirect_stdout(printed), contextlib.redirect_stderr(printed):

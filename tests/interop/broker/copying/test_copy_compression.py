@@ -7,7 +7,7 @@ import pytest
 from copy_lab import Lab, Record, after_first_transaction, by_key
 from kafka.record import MemoryRecords
 
-from copartition.copy._kafka import cluster
+from copartition.copy._kafka import cluster, reader
 from copartition.copy._kafka.cluster import Cluster
 
 # A codec's index is its number in the attributes of a batch.
@@ -117,7 +117,7 @@ def test_only_a_long_uncompressed_read_has_large_fetches(lab, last_codec, count,
     with mock.patch.object(Cluster, "create_consumer", autospec=True, side_effect=original) as spy:
         lab.run(old, new, "--check", status=1)
     largest = max(call.kwargs.get("fetch_bytes", 0) for call in spy.call_args_list)
-    assert (largest > cluster._FETCH_BYTES) == is_large
+    assert (largest > cluster.DEFAULT_FETCH_BYTES) == is_large
 
 
 def test_highly_compressed_records_are_read_in_small_fetches_and_batches(lab):
@@ -126,7 +126,7 @@ def test_highly_compressed_records_are_read_in_small_fetches_and_batches(lab):
     original = Cluster.create_consumer
     with (
         mock.patch.object(Cluster, "create_consumer", autospec=True, side_effect=original) as spy,
-        mock.patch.object(cluster, "_take_records", wraps=cluster._take_records) as take,
+        mock.patch.object(reader, "_take_records", wraps=reader._take_records) as take,
     ):
         lab.run(old, new, "--check", status=1)
     assert max(call.kwargs.get("fetch_bytes", 0) for call in spy.call_args_list) < 200_000

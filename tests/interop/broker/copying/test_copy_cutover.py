@@ -12,6 +12,7 @@ from copy_lab import COMPACT, START, Lab, Record, after_first_transaction, numbe
 from waiting import wait_until
 
 from copartition.copy._commands import copier
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.login import Login
 from copartition.copy._shared import rounds
@@ -125,7 +126,7 @@ def test_a_buffered_tombstone_follows_the_first_copy_and_going_back_works(lab):
 def test_a_transaction_that_is_open_at_the_first_copy_is_divided_at_its_end_offsets(lab):
     old, new = lab.topic(2, [NEWER]), lab.topic(1)
     producer = lab.send(old, [Record(b"k", b"open", 1)], transaction=old)
-    read, pending = Cluster.read, [DELAYED]
+    read, pending = reader.read, [DELAYED]
 
     def commit_and_read(cluster, name, *arguments, **options):
         if name == old and pending:
@@ -133,7 +134,7 @@ def test_a_transaction_that_is_open_at_the_first_copy_is_divided_at_its_end_offs
             producer.commit_transaction(120)
         return read(cluster, name, *arguments, **options)
 
-    with mock.patch.object(Cluster, "read", commit_and_read):
+    with mock.patch.object(reader, "read", commit_and_read):
         assert "copied 2 records" in lab.run(old, new, "-P", "java")
     lab.run(old, new)
     assert values(lab, new) == [b"open", b"newer", b"delayed"]
@@ -251,7 +252,7 @@ def test_a_second_copy_reads_everything_only_if_a_tombstone_can_have_expired(
     # The commit marker leaves an offset without a record, as the cleaner does.
     lab.send(old, numbered(60, 61), transaction=old).commit_transaction(120)
     wait_until(lambda: lab.ends(old) == [3, 0])
-    with mock.patch.object(Cluster, "read", autospec=True, side_effect=Cluster.read) as read:
+    with mock.patch.object(reader, "read", autospec=True, side_effect=reader.read) as read:
         assert "copied 1 record" in lab.run(old, new)
     assert any(call.args[2][0] == 0 for call in read.call_args_list) == reads_all
 

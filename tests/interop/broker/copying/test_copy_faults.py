@@ -29,6 +29,7 @@ from kafka_broker import cluster_at
 from topic import Topic
 from waiting import wait_until
 
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.login import Login
 
@@ -149,14 +150,14 @@ def test_the_check_finds_a_delete_that_a_briefly_lowered_setting_has_lost(lab):
 
 def after_first_read(monkeypatch, topic, action):
     """Runs `action` when a copy has read a topic. Without -P, that would be only a sample."""
-    read, actions = Cluster.read, [action]
+    read, actions = reader.read, [action]
 
     def read_and_act(cluster, name, *arguments, **options):
         yield from read(cluster, name, *arguments, **options)
         if name == topic and actions:
             actions.pop()()
 
-    monkeypatch.setattr(Cluster, "read", read_and_act)
+    monkeypatch.setattr(reader, "read", read_and_act)
 
 
 def start_cleaner(lab, name):
@@ -175,7 +176,7 @@ def test_a_value_whose_tombstone_expires_during_the_read_is_left_out(lab, monkey
     new = lab.topic(1, config=COMPACT)
     expire(lab, old, b"k")
     lab.configure(old, "delete.retention.ms", retention)
-    read, early = Cluster.read, [[(b"k", b"v", None, START, 0, 0)]]
+    read, early = reader.read, [[(b"k", b"v", None, START, 0, 0)]]
 
     # A real reader is too fast, so this one gets the value as if from before the cleaning.
     def read_early(cluster, name, *arguments, **options):
@@ -183,7 +184,7 @@ def test_a_value_whose_tombstone_expires_during_the_read_is_left_out(lab, monkey
             yield early.pop()
         yield from read(cluster, name, *arguments, **options)
 
-    monkeypatch.setattr(Cluster, "read", read_early)
+    monkeypatch.setattr(reader, "read", read_early)
     # Without -P, the first read would be the sample that checks the default partitioner.
     lab.run(old, new, "-P", "java")
     assert live_values(lab, new) == {b"stays": b"v"}
@@ -246,13 +247,13 @@ def test_a_copied_delete_outlasts_its_tombstone_only_in_the_new_topic(lab, expir
 
 
 def test_records_that_are_deleted_while_the_topic_is_read_stop_the_copy(lab, monkeypatch):
-    old, new, read = lab.topic(2, numbered(0, 30)), lab.topic(1), Cluster.read
+    old, new, read = lab.topic(2, numbered(0, 30)), lab.topic(1), reader.read
 
     def read_late(*arguments, **options):
         lab.delete_before(old, 0, 5)
         return read(*arguments, **options)
 
-    monkeypatch.setattr(Cluster, "read", read_late)
+    monkeypatch.setattr(reader, "read", read_late)
     assert "while they were read" in lab.refusal(old, new, "-P", "java")
 
 

@@ -26,6 +26,7 @@ from copy_lab import START, Lab, Record, after_first_transaction, by_key, number
 from kafka_broker import Broker, jars
 from waiting import wait_until
 
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.login import Login
 
@@ -146,7 +147,9 @@ def noise(count, size=1000):
 def written(lab, name):
     """Counts the records, with aborted ones."""
     cluster = Cluster(lab.bootstrap, Login(), 120)
-    return sum(map(len, cluster.read(name, lab.starts(name), lab.ends(name), uncommitted=True)))
+    return sum(
+        map(len, reader.read(cluster, name, lab.starts(name), lab.ends(name), uncommitted=True))
+    )
 
 
 @pytest.fixture(scope="module")
@@ -336,4 +339,4 @@ def test_ctrl_c_inside_the_logger_stops_the_copy_and_the_next_run_finishes_it(la
 def test_a_deferred_ctrl_c_ends_the_wait_for_records(lab):
     cluster = Cluster(lab.bootstrap, Login(), timeout=10_000)
     with closing(cluster.create_consumer("unassigned")) as consumer:
-        assert cluster._fetch(consumer, "old", [signal.SIGINT]) == []
+        assert reader._fetch(cluster, consumer, "old", [signal.SIGINT]) == []

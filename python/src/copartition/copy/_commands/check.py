@@ -9,6 +9,7 @@ import time
 from copartition.copy._commands.leftovers import check_no_leftovers
 from copartition.copy._compare.comparison import Comparison, Finding
 from copartition.copy._compare.evidence import TopicEvidence
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.login import Login
 from copartition.copy._resume.hints import require_min_isr
@@ -46,7 +47,7 @@ def _check(source: Cluster, target: Cluster, options: Options) -> bool:
     for cluster, topic in ((source, old), (target, new)):
         latest = cluster.fetch_topic(topic.name)
         require_min_isr(latest)
-        if cluster.has_records(latest, topic.ends):
+        if reader.has_records(cluster, latest, topic.ends):
             grown_topics.append(topic.name)
 
     if failures:
@@ -119,7 +120,8 @@ def _compare(source: Cluster, target: Cluster, options: Options) -> Comparison:
 
     comparison = Comparison(old_evidence, new_evidence, options)
     comparison.run(
-        source.read(old.name, old.starts, old.ends), target.read(new.name, new.starts, new.ends)
+        reader.read(source, old.name, old.starts, old.ends),
+        reader.read(target, new.name, new.starts, new.ends),
     )
     source.require_unchanged(old)
     target.require_unchanged(new)

@@ -16,6 +16,7 @@ from contextlib import closing
 from dataclasses import replace
 
 from copartition import Partitioner
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.codecs import GZIP, CodecLog, choose_codec
 from copartition.copy._kafka.login import Login
@@ -100,7 +101,8 @@ class _Copier:
         if self._new.under_min_isr:
             print_note(f"{format_under_min_isr(self._new)}. A copy has to wait for them")
         self.codec = codec or choose_codec(
-            cluster.sample_codecs(options.old, self._old.starts, self._old.ends).codecs, self._new
+            reader.sample_codecs(cluster, options.old, self._old.starts, self._old.ends).codecs,
+            self._new,
         )
         self._writer = (
             None if options.dry_run else Writer(cluster, self._old, self._new, self.codec)
@@ -231,7 +233,7 @@ class _Copier:
         log = None if is_codec_final else CodecLog(cluster.login)
 
         count = 0
-        with closing(cluster.read(old.name, starts, ends, log=log)) as batches:
+        with closing(reader.read(cluster, old.name, starts, ends, log=log)) as batches:
             for records in batches:
                 if log and (codec := choose_codec(log.codecs | {self.codec}, new)) != self.codec:
                     raise _CodecMismatchError(codec)
@@ -264,7 +266,7 @@ class _Copier:
         """
         cluster, old = self._cluster, self._old
         starts = list(map(max, starts, cluster.fetch_topic(old.name).starts))
-        backlog.add_second_read(cluster.read(old.name, starts, ends), starts)
+        backlog.add_second_read(reader.read(cluster, old.name, starts, ends), starts)
         cluster.require_unchanged(old)
 
     def _remove_skipped(self, records: list[Record], backlog: Backlog) -> list[Record]:
@@ -292,13 +294,13 @@ class _Copier:
             round_ends = newer_from
             if by_arrival and rounds.ends:
                 round_ends = list(map(max, newer_from, rounds.ends))
-            for records in cluster.read(old.name, newer_from, round_ends):
+            for records in reader.read(cluster, old.name, newer_from, round_ends):
                 backlog.add_already_written(records, Origin.EARLIER_ROUND)
-            for records in cluster.read(old.name, round_ends, starts):
+            for records in reader.read(cluster, old.name, round_ends, starts):
                 backlog.add_already_written(records, Origin.COPIED)
 
         foreign_from = list(map(max, reverse.offsets, new.starts))
-        for records in cluster.read(new.name, foreign_from, new.ends):
+        for records in reader.read(cluster, new.name, foreign_from, new.ends):
             foreign = [
                 record
                 for record in records

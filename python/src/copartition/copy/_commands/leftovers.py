@@ -3,6 +3,7 @@
 It reads only those records, so it also works while producers write to the new topic.
 """
 
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._resume.hints import require_min_isr
 from copartition.copy._resume.resume import load_progress
@@ -71,7 +72,7 @@ def _read_leftovers(
     examples: list[str] = []
     starts = list(map(max, progress.offsets, old.starts))
     # An open or aborted transaction also shows that a producer still uses the topic.
-    for records in cluster.read(old.name, starts, old.ends, uncommitted=True):
+    for records in reader.read(cluster, old.name, starts, old.ends, uncommitted=True):
         for key, _, _, _, partition, offset in records:
             if not progress.covers(partition, offset):
                 count += 1

@@ -24,6 +24,7 @@ from typing import NamedTuple
 from copartition.copy._compare.comparison import Comparison, Finding
 from copartition.copy._compare.evidence import TopicEvidence
 from copartition.copy._compare.pairs import ABSENT, Pair
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._shared.keys import NULL_KEY, KeyList
 from copartition.copy._shared.options import Options
@@ -262,7 +263,7 @@ def _read_latest(cluster: Cluster, topic: Topic) -> Iterator[list[Record]]:
     starts, ends = topic.starts, topic.ends
     for _ in range(_MAX_READ_PASSES):
         count = 0
-        for records in cluster.read(topic.name, starts, ends):
+        for records in reader.read(cluster, topic.name, starts, ends):
             count += len(records)
             yield records
         if not topic.is_compacted or count == sum(ends) - sum(starts):

@@ -13,6 +13,7 @@ from functools import cache
 from shlex import quote
 
 from copartition import Partitioner, _native, identify
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._resume.hints import restart_hint
 from copartition.copy._shared.console import CopyError, print_note
@@ -54,7 +55,7 @@ def require_same_placement(
         return
 
     # The partitioner or the partition count has changed, which is harmless only if no key moves.
-    batches = cluster.read(new.name, new.starts, new.ends)
+    batches = reader.read(cluster, new.name, new.starts, new.ends)
     if not any(_find_misplaced_keys(records, name, new) for records in batches):
         return
     problem = (
@@ -149,7 +150,7 @@ def _sample_newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
     ends, step, size = topic.ends, _SAMPLE_RECORDS, 0
     while ends != topic.starts and len(sample) < _MIN_SAMPLE_KEYS:
         starts = list(map(max, topic.starts, [end - step for end in ends]))
-        for records in cluster.read(topic.name, starts, ends):
+        for records in reader.read(cluster, topic.name, starts, ends):
             for key, _, _, time, partition, offset in records:
                 if key is not None and (key, partition) not in sample and size < _MAX_SAMPLE_BYTES:
                     sample[key, partition] = (key, None, None, time, partition, offset)

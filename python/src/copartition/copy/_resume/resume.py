@@ -12,6 +12,7 @@ import time
 from contextlib import closing
 from dataclasses import replace
 
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._resume.audit import audit_progress
 from copartition.copy._resume.correction import correct_start
@@ -90,8 +91,8 @@ def _read_state(cluster: Cluster, old: Topic, new: Topic) -> ClusterState:
     # A topic without records still counts as used if it has deleted records that were copied to it.
     # Without a stamp, only deleted offsets show that. With one, any used offset does.
     was_used = progress is not None and any(new.ends if progress.stamp else new.starts)
-    if not was_used and not cluster.has_records(new, new.starts):
-        has_aborted = cluster.has_records(new, new.starts, uncommitted=True)
+    if not was_used and not reader.has_records(cluster, new, new.starts):
+        has_aborted = reader.has_records(cluster, new, new.starts, uncommitted=True)
         return ClusterState(
             old, new, progress, reverse, now, is_empty=True, has_aborted=has_aborted
         )
@@ -101,10 +102,10 @@ def _read_state(cluster: Cluster, old: Topic, new: Topic) -> ClusterState:
         starts = first_unaccounted(reverse, new)
         has_foreign = any(
             not reverse.covers(partition, offset)
-            for records in cluster.read(new.name, starts, new.ends)
+            for records in reader.read(cluster, new.name, starts, new.ends)
             for *_, partition, offset in records
         )
-        has_aborted = not has_foreign and cluster.has_records(new, starts, uncommitted=True)
+        has_aborted = not has_foreign and reader.has_records(cluster, new, starts, uncommitted=True)
         state = replace(state, has_foreign=has_foreign, has_aborted=has_aborted)
     if progress and sum(new.starts) > progress.deleted:
         state = replace(state, first_unexpired=cluster.offsets_for_time(new, expiry_limit(state)))

@@ -19,6 +19,7 @@ from typing import Any
 
 from confluent_kafka import KafkaError, KafkaException, Producer, TopicPartition
 
+from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.kafka_errors import TIMEOUT_CODES, explain_denial
 from copartition.copy._kafka.reserved_properties import default_producer_timing
@@ -197,7 +198,9 @@ class Writer:
         ]
         if ends != expected_ends:
             # A broker may write a marker twice, so only the records can tell.
-            record_count = sum(map(len, cluster.read(new.name, self._ends, ends, uncommitted=True)))
+            record_count = sum(
+                map(len, reader.read(cluster, new.name, self._ends, ends, uncommitted=True))
+            )
             if record_count != sum(counts):
                 raise CopyError(f"another producer or copy writes to {new.name}. Stop it first")
         self._ends, self._markers = ends, [min(count, 1) for count in counts]
