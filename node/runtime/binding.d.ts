@@ -98,7 +98,7 @@ export declare function clients(): List<ClientInfo>
 
 /**
  * Checks whether topics are co-partitioned. Each topic is an object
- * `{ name, keys, observed, partitions, keyFormat }`.
+ * `{ name, keys, observed, partitions, keyFormat, weights }`.
  */
 export declare function compare(toArray: any, topics: any, options: any): string
 

@@ -55,6 +55,26 @@ pub(super) fn create_topic(settings: &TopicSettings, partition_count: u32) -> In
     Instruction::new(text).with_command(SuggestedCommand::KafkaTool(command))
 }
 
+/// Returns the step that compares the copy's size with the old topic's `retention.bytes`, or `None`
+/// if there is no such limit. It applies to each partition, so even an equally large copy can
+/// exceed it.
+pub(super) fn compare_size(settings: &TopicSettings) -> Option<Instruction> {
+    let limit = if settings.configs.is_empty() {
+        String::from(", unless that is -1")
+    } else {
+        let temporary = find_temporary_settings(settings);
+        let setting = temporary.iter().find(|setting| setting.name == "retention.bytes")?;
+        format!(" ({})", setting.original.value)
+    };
+    let text = format!(
+        "Compare the size of the largest partition of NEW with the old topic's \
+         retention.bytes{limit}. If the partition is larger, Kafka would delete records: in the \
+         next step, set retention.bytes above that size instead, with room to grow."
+    );
+    let command = "kafka-log-dirs.sh --bootstrap-server BROKER --describe --topic-list NEW";
+    Some(Instruction::new(text).with_command(SuggestedCommand::KafkaTool(command.into())))
+}
+
 /// Returns the step that replaces the temporary values, or `None` if there are none.
 pub(super) fn restore_settings(settings: &TopicSettings) -> Option<Instruction> {
     if settings.configs.is_empty() {
@@ -67,16 +87,13 @@ pub(super) fn restore_settings(settings: &TopicSettings) -> Option<Instruction> 
         return None;
     }
 
-    let mut text = String::from("Restore the old topic's remaining settings in NEW.");
+    let text = "Restore the old topic's remaining settings in NEW.";
     let (mut overrides, mut inherited) = (Vec::new(), Vec::new());
     for TemporarySetting { name, original, .. } in temporary {
         if original.is_override {
             overrides.push(format!("{name}={}", original.value));
         } else {
             inherited.push(name.to_string());
-        }
-        if name == "retention.bytes" {
-            text += " Kafka then drops the oldest records of a partition above retention.bytes.";
         }
     }
 

@@ -104,6 +104,7 @@ impl TopicMigration {
         }
 
         // Switch the clients to the new topic.
+        steps.extend(new_topic::compare_size(&context.settings));
         steps.extend(new_topic::restore_settings(&context.settings));
         if self.has_split_keys {
             steps.push(rebuild_state());

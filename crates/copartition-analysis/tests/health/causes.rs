@@ -74,7 +74,17 @@ fn steps_preserve_ineffective_tombstones_first_even_if_keys_are_sampled() -> Tes
                 matches!(verbs.as_slice(), ["Raise", "Create", "Copy", ..] | ["Raise", "Save", ..]);
             let deletes_before_restart = matches!(
                 verbs.as_slice(),
-                [.., "In", "Restore", "Rebuild", "Make" | "Change", "Start", "Check", "Check"]
+                [
+                    ..,
+                    "In",
+                    "Compare",
+                    "Restore",
+                    "Rebuild",
+                    "Make" | "Change",
+                    "Start",
+                    "Check",
+                    "Check"
+                ]
             );
             assert!(preserves_tombstones_first && deletes_before_restart, "{}", output.report);
         }

@@ -237,6 +237,10 @@ impl User {
         } else if command.contains(&create_topic) {
             self.has_deleted_in_copy = false;
             self.has_temporary_settings = text.contains("retention.bytes=-1");
+        } else if command.starts_with("kafka-log-dirs.sh") {
+            if !self.are_producers_stopped {
+                return Err("the copy is measured before it is complete".into());
+            }
         } else if text.starts_with("Restore the old topic's") {
             self.has_temporary_settings = false;
         } else if command.strip_prefix(COPY_COMMAND) == Some("--check") {

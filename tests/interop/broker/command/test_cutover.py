@@ -24,6 +24,7 @@ from waiting import wait_until
 SCRIPTS = {
     "kafka-configs.sh": "kafka.admin.ConfigCommand",
     "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
+    "kafka-log-dirs.sh": "org.apache.kafka.tools.LogDirsCommand",
     "kafka-topics.sh": "org.apache.kafka.tools.TopicCommand",
 }
 LOGIN = f"""\
@@ -122,6 +123,9 @@ class Operator:
             self.run(step)
         elif text.startswith("Measure the outage"):
             assert "the check took" in self.run(step, statuses=(1,))
+        elif text.startswith("Compare the size of the largest partition"):
+            sizes = [int(size) for size in re.findall(r'"size":(\d+)', self.run(step))]
+            assert len(sizes) == 6 and 0 < max(sizes) < int(re.search(r"\((\d+)\)", text)[1])
         elif text == "Stop all producers.":
             services.stop()
         elif text.startswith("Stop the consumers once they have read everything"):
