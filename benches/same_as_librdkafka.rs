@@ -8,8 +8,7 @@
 //! The program prints each difference and then a summary, and exits with status 1 if there was a
 //! difference.
 //!
-//! Recorded on 2026-12-25: 10,000,003,072 keys, seed 20261225, 0 differences from librdkafka
-//! 2.16.0. It took 2804 s with a quarter of one core of an AMD EPYC, with AVX2.
+//! The last run is recorded in `results/same_as_librdkafka.md`.
 
 #![expect(clippy::print_stdout, reason = "the result is what this program is for")]
 

@@ -6,18 +6,24 @@ use indexmap::{IndexMap, IndexSet};
 use crate::run::{Host, NotMeasured, Row, Run};
 
 /// Returns a section of tables for each measured environment. Workloads that have the same input
-/// sizes share a table.
+/// sizes share a table. A call that was not measured gets one note instead of empty rows.
 pub fn format_tables(run: &Run) -> String {
     let mut text = String::new();
     for Host { host, bars, .. } in &run.hosts {
         text += &format!("\n### {host}\n");
         let mut tables: IndexMap<Vec<&String>, Vec<&Row>> = IndexMap::new();
+        let mut notes = IndexSet::new();
         for row in bars {
+            if row.ratios.is_empty() {
+                notes.insert(format!("\n`{}` was {}.\n", row.call, row.verdict));
+                continue;
+            }
             let same_workload = bars.iter().filter(|other| other.keys == row.keys);
             let sizes: IndexSet<_> = same_workload.flat_map(|other| other.ratios.keys()).collect();
             tables.entry(sizes.into_iter().collect()).or_default().push(row);
         }
         text.extend(tables.iter().map(|(sizes, rows)| format_table(sizes, rows)));
+        text.extend(notes);
     }
     for NotMeasured { host, why: reason, .. } in &run.not_measured {
         text += &format!("\n### {host}\n\nnot measured: {reason}\n");

@@ -122,7 +122,9 @@ fn a_kernel_that_the_machine_lacks_is_not_measured_rather_than_missed() -> Resul
         "absent\tours\tno such processor\nany\tUUID\ttheirs\t9.0\n",
     )?;
     assert_eq!(run.summary(), "0 bars met, 0 missed, 1 not measured");
-    assert!(format_tables(&run).contains("not measured: no such processor"));
+    let tables = format_tables(&run);
+    assert!(tables.contains("`ours` was not measured: no such processor"), "{tables}");
+    assert!(!tables.contains('|'), "{tables}");
     assert!(!run.is_partial());
     Ok(())
 }
