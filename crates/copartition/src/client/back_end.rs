@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::{CLIENTS, parts};
+use super::{CLIENTS, ClientName};
 
 /// The tools whose plain name implies one back end, each with the note that tells the user so.
 ///
@@ -44,21 +44,18 @@ const ASSUMPTIONS: &[(&str, &str)] = &[
 const KEY_AS_JSON: &str = "this assumes the key's bytes as they are in the topic. With the format \
     json, a text gets quotes, and these are part of the key";
 
-/// Returns the note about which back end `name` implies. `name` has the form
-/// `client[@version][:setting]`. Returns `None` if the tool is not in [`ASSUMPTIONS`], or if `name`
-/// selects a setting explicitly.
-pub(super) fn assumption(name: &str) -> Option<&'static str> {
-    let (client, _, setting) = parts(name);
-    if setting.is_some() {
+/// Returns the note about which back end `name` implies. Returns `None` if the tool is not in
+/// [`ASSUMPTIONS`], or if `name` selects a setting explicitly.
+pub(super) fn assumption(name: &ClientName<'_>) -> Option<&'static str> {
+    if name.setting.is_some() {
         return None;
     }
-    ASSUMPTIONS.iter().find(|(tool, _)| *tool == client).map(|&(_, note)| note)
+    ASSUMPTIONS.iter().find(|(tool, _)| *tool == name.client).map(|&(_, note)| note)
 }
 
 /// Returns an error hint that lists a tool's back ends, if the client table has them under names of
 /// the form `TOOL.BACK_END`. For example, the hint for `faststream` includes `faststream.kafka`.
-pub(super) fn hint_for_ambiguous_tool(name: &str) -> Option<String> {
-    let (tool, ..) = parts(name);
+pub(super) fn hint_for_ambiguous_tool(tool: &str) -> Option<String> {
     let defaults = CLIENTS.iter().filter(|row| row.default && row.is_current());
     let is_back_end = |client: &&str| {
         client.split_once('.').is_some_and(|(prefix, _)| prefix.eq_ignore_ascii_case(tool))

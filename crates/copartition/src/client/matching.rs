@@ -9,8 +9,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::{
-    Client, Usage, VersionNote, client_rows, condition, drop_in, parts, resolve, split_name,
-    version,
+    Client, ClientName, Usage, VersionNote, client_rows, condition, drop_in, resolve, version,
 };
 #[cfg(doc)]
 use crate::ErrorId;
@@ -80,8 +79,7 @@ impl<'a> MatchingSetting<'a> {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn find(client: &'a str, like: &str) -> Result<Self, Error> {
-        let (name, version, _) = parts(client);
-        let (package, ..) = split_name(client);
+        let ClientName { package, client: name, version, .. } = ClientName::parse(client);
         // On failure, repeat the lookup so that the error quotes the name with its version.
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
         // Reject a version or a setting that the client does not have.

@@ -17,14 +17,6 @@
 //! - A *drop-in* is a partitioner from this project that users install in their client.
 //! - A client was *run* if we executed it and recorded its partitions, and *read* if we only
 //!   studied its source. A version is *checked* if it is in the range that was run or read.
-//!
-//! # Functions that take a name
-//!
-//! - `resolve` returns the partitioner, the row and any warning, or an error with a hint.
-//! - `find` returns only the partitioner, for callers that need speed.
-//! - `split_key_part` cuts off the `+` suffix. The next two functions expect a name without it.
-//! - `split_name` splits the client, version and setting, and leaves them as the user wrote them.
-//! - `parts` calls `split_name`, and normalizes the client and the version for a table lookup.
 
 use alloc::format;
 use alloc::string::String;
@@ -38,6 +30,7 @@ mod condition;
 mod hook;
 mod index;
 mod matching;
+mod name;
 mod package;
 mod row;
 pub mod setting;
@@ -49,7 +42,8 @@ mod text_buffer;
 pub mod version;
 mod version_note;
 
-use package::{canonical_client_name, has_own_versions};
+use name::{ClientName, split_key_part};
+use package::canonical_client_name;
 use version::is_within;
 
 pub use compiled::CLIENTS;
@@ -330,51 +324,44 @@ pub struct Resolved {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn resolve(name: &str) -> Result<Resolved, Error> {
-    if let Some((base, _)) = split_key_part(name) {
-        let partitioner = find(name).ok_or_else(|| unknown_partitioner(name))?;
-        return Ok(Resolved { partitioner, client: None, ..resolve(base)? });
-    }
-    let Some(row) = find_client_row(name) else {
-        let partitioner = find_by_name_or_alias(name).ok_or_else(|| unknown_partitioner(name))?;
+    let unknown = || unknown_partitioner(name);
+    let (base, key_part) = split_key_part(name);
+    let base = ClientName::parse(base);
+    let (partitioner, row) = look_up(&base).ok_or_else(unknown)?;
+    let version_note = row.and_then(|row| VersionNote::for_name(&base, row));
+
+    if let Some(key_part) = key_part {
+        let by_part = KeyPart::parse(key_part).and_then(|part| partitioner.by_part(part));
         return Ok(Resolved {
-            partitioner,
-            client: find_row_for_alias(partitioner, name),
-            version_note: None,
+            partitioner: by_part.ok_or_else(unknown)?,
+            client: None,
+            version_note,
         });
-    };
-    let partitioner = row.partitioner().ok_or_else(|| unknown_partitioner(name))?;
-    Ok(Resolved { partitioner, client: Some(row), version_note: VersionNote::for_name(name, row) })
+    }
+    let client = row.or_else(|| find_row_for_alias(partitioner, name));
+    Ok(Resolved { partitioner, client, version_note })
 }
 
 /// Returns the same partitioner as [`resolve`], but faster and without allocating.
 pub(crate) fn find(name: &str) -> Option<&'static Partitioner> {
-    if let Some((base, part)) = split_key_part(name) {
-        return find(base)?.by_part(KeyPart::parse(part)?);
-    }
-    match find_client_row(name) {
-        Some(row) => row.partitioner(),
-        None => find_by_name_or_alias(name),
+    let (base, key_part) = split_key_part(name);
+    // Most names are just a client's name, and need no parsing.
+    let partitioner = match index::rows(base).find(|row| row.default && row.is_current()) {
+        Some(row) => row.partitioner()?,
+        None => look_up(&ClientName::parse(base))?.0,
+    };
+    match key_part {
+        Some(key_part) => partitioner.by_part(KeyPart::parse(key_part)?),
+        None => Some(partitioner),
     }
 }
 
-/// Splits a name into its base and its [`KeyPart`] suffix, or returns `None` if it has no suffix.
-///
-/// `java+before=:` splits into `java` and `before=:`. `java@3.9.0+build7` does not split, because
-/// its plus sign belongs to the version.
-fn split_key_part(name: &str) -> Option<(&str, &str)> {
-    let mut plus_signs = name.bytes().enumerate().filter(|(_, byte)| *byte == b'+');
-    plus_signs.find_map(|(index, _)| {
-        let base = name.get(..index)?;
-        let suffix = name.get(index + 1..)?;
-        let word = suffix.split('+').next()?;
-        // A version's build label can also follow a plus sign. Either an equals sign or the first
-        // word of a cut (`before`, `after`) marks a key part, so that a suffix with a mistake is
-        // reported instead of being ignored as a label.
-        let looks_like_key_part =
-            word.contains('=') || word.starts_with("before") || word.starts_with("after");
-        // Without a version, a plus sign can only start a suffix, even a misspelled one.
-        if looks_like_key_part || !base.contains('@') { Some((base, suffix)) } else { None }
-    })
+/// Returns a name's partitioner, and its row if the name was found in [`CLIENTS`].
+fn look_up(name: &ClientName<'_>) -> Option<(&'static Partitioner, Option<&'static Client>)> {
+    match find_client_row(name) {
+        Some(row) => Some((row.partitioner()?, Some(row))),
+        None => Some((find_by_name_or_alias(name)?, None)),
+    }
 }
 
 /// Creates the error for a name that does not resolve, with a hint about what to try instead.
@@ -382,7 +369,7 @@ fn split_key_part(name: &str) -> Option<(&str, &str)> {
 pub(crate) fn unknown_partitioner(name: &str) -> Error {
     let hint = match split_key_part(name) {
         // A valid base or an equals sign shows that the user meant to write a key part.
-        Some((base, part)) if find(base).is_some() || part.contains('=') => {
+        (base, Some(part)) if find(base).is_some() || part.contains('=') => {
             suggestion::for_key_part()
         }
         _ => suggestion::for_partitioner(name),
@@ -392,12 +379,12 @@ pub(crate) fn unknown_partitioner(name: &str) -> Error {
 
 /// Finds a partitioner by its exact name or an alias, or else by another spelling of its name, such
 /// as one with a package name in place of the client.
-fn find_by_name_or_alias(name: &str) -> Option<&'static Partitioner> {
-    let exact_match = PARTITIONERS
-        .iter()
-        .find(|partitioner| partitioner.name() == name || partitioner.aliases().contains(&name));
+fn find_by_name_or_alias(name: &ClientName<'_>) -> Option<&'static Partitioner> {
+    let exact_match = PARTITIONERS.iter().find(|partitioner| {
+        partitioner.name() == name.text || partitioner.aliases().contains(&name.text)
+    });
     exact_match.or_else(|| {
-        PARTITIONERS.iter().find(|partitioner| parts(partitioner.name()) == parts(name))
+        PARTITIONERS.iter().find(|partitioner| parts(partitioner.name()) == name.normalized())
     })
 }
 
@@ -416,7 +403,7 @@ fn find_row_for_alias(partitioner: &Partitioner, alias: &str) -> Option<&'static
     ];
 
     if let Some((_, row_name)) = ALIAS_ROWS.iter().find(|(known, _)| *known == alias) {
-        return find_client_row(row_name);
+        return find_client_row(&ClientName::parse(row_name));
     }
     let name = partitioner.name();
     CLIENTS.iter().find(|row| row.partitioner == name && name.starts_with(row.name))
@@ -444,13 +431,8 @@ pub fn client_rows(name: &str) -> Result<impl Iterator<Item = &'static Client>, 
 }
 
 /// Finds the row for a name of the form `client[@version][:setting]`.
-fn find_client_row(name: &str) -> Option<&'static Client> {
-    // Fast path: most names are just a client's name, and need no parsing.
-    if let Some(row) = index::rows(name).find(|row| row.default && row.is_current()) {
-        return Some(row);
-    }
-
-    let (client, version, setting) = parts(name);
+fn find_client_row(name: &ClientName<'_>) -> Option<&'static Client> {
+    let ClientName { client, version, setting, .. } = *name;
     if version.is_some_and(|version| version::numeric_part(version).is_none()) {
         return None;
     }
@@ -463,34 +445,7 @@ fn find_client_row(name: &str) -> Option<&'static Client> {
 
 /// Splits `client[@version][:setting]` into a normalized client, version and setting. For example,
 /// `IBM/sarama@v1.45:murmur2` gives `sarama`, `1.45` and `murmur2`.
-///
-/// A package name is replaced by its client's name, and a version is reduced to its numeric part.
-/// The version of a framework with its own release numbers is dropped, because it says nothing
-/// about the client's version. An invalid version is returned as written.
 #[doc(hidden)]
 pub fn parts(name: &str) -> (&str, Option<&str>, Option<&str>) {
-    let (package, version, setting) = split_name(name);
-    let version = version.and_then(|written| match version::numeric_part(written) {
-        Some(_) if has_own_versions(package) => None,
-        Some(numbers) => Some(numbers),
-        None => Some(written),
-    });
-    // An exact client name skips `canonical_client_name`, which scans several tables.
-    let is_client = index::rows(package).next().is_some();
-    let client = if is_client { package } else { canonical_client_name(package) };
-    (client, version, setting)
-}
-
-/// Splits `client[@version][:setting]` into its three parts, exactly as they are written. Use
-/// [`parts`] to get them in the form that the table uses.
-fn split_name(name: &str) -> (&str, Option<&str>, Option<&str>) {
-    let (client_and_version, setting) = match name.split_once(':') {
-        Some((client_and_version, setting)) => (client_and_version, Some(setting)),
-        None => (name, None),
-    };
-    // The name of a scoped npm package starts with `@`, like a version.
-    match client_and_version.rsplit_once('@') {
-        Some((client, version)) if !client.is_empty() => (client, Some(version), setting),
-        _ => (client_and_version, None, setting),
-    }
+    ClientName::parse(name).normalized()
 }

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 use super::package::{FRAMEWORK_PACKAGES, PACKAGE_ALIASES};
 use super::similar_names::{find_closest, find_completions};
-use super::{CLIENTS, Client, index, parts, split_name, version};
+use super::{CLIENTS, Client, ClientName, index, version};
 use crate::{Cut, KeyPart, PARTITIONERS, Partitioner};
 
 /// The maximum length in bytes of a user's version or setting that a hint repeats.
@@ -22,13 +22,14 @@ const FALLBACK_HINT: &str = "name the Kafka client library that your tool uses, 
 
 /// Returns the hint for a partitioner name that does not resolve.
 pub(super) fn for_partitioner(name: &str) -> String {
-    if let Some(hint) = super::back_end::hint_for_ambiguous_tool(name) {
+    let name = ClientName::parse(name);
+    if let Some(hint) = super::back_end::hint_for_ambiguous_tool(name.client) {
         return hint;
     }
 
-    let (client, version, setting) = parts(name);
+    let ClientName { client, version, setting, .. } = name;
     let Some(client) = index::rows(client).next().map(|row| row.name) else {
-        return hint_for_unknown_client(name, setting);
+        return hint_for_unknown_client(&name);
     };
     if let Some(version) = version {
         if version::numeric_part(version).is_none() {
@@ -42,12 +43,12 @@ pub(super) fn for_partitioner(name: &str) -> String {
 }
 
 /// Returns the hint for a partitioner name whose client part is unknown.
-fn hint_for_unknown_client(name: &str, setting: Option<&str>) -> String {
+fn hint_for_unknown_client(name: &ClientName<'_>) -> String {
     let corrections = correct_client_name(name);
     match corrections.as_slice() {
-        [] => did_you_mean(&find_closest_partitioners(name)),
+        [] => did_you_mean(&find_closest_partitioners(name.text)),
         // The corrected name does not resolve either, so correct its remaining parts too.
-        [corrected] if setting.is_some() && super::find(corrected).is_none() => {
+        [corrected] if name.setting.is_some() && super::find(corrected).is_none() => {
             for_partitioner(corrected)
         }
         _ => did_you_mean(&corrections),
@@ -111,17 +112,17 @@ pub(super) fn for_key_part() -> String {
 
 /// Returns the hint for an unknown client name.
 pub(super) fn for_client(name: &str) -> String {
-    if let Some(hint) = super::back_end::hint_for_ambiguous_tool(name) {
+    let name = ClientName::parse(name);
+    if let Some(hint) = super::back_end::hint_for_ambiguous_tool(name.client) {
         return hint;
     }
-    let without_setting = name.split_once(':').map_or(name, |(client, _)| client);
-    did_you_mean(&correct_client_name(without_setting))
+    did_you_mean(&correct_client_name(&ClientName { setting: None, ..name }))
 }
 
 /// Returns the names that result from correcting or completing the client part of `name`. The
 /// version and the setting are kept.
-fn correct_client_name(name: &str) -> Vec<String> {
-    let (typed, version, setting) = split_name(name);
+fn correct_client_name(name: &ClientName<'_>) -> Vec<String> {
+    let typed = name.package;
     let mut found = find_closest(typed, client_and_package_names().map(|client| (client, client)));
     if found.is_empty() {
         // Packages are left out, because many start with a vendor or a language, such as `apache`.
@@ -132,10 +133,10 @@ fn correct_client_name(name: &str) -> Vec<String> {
     let mut seen_clients = Vec::new();
     let mut corrections = Vec::new();
     for candidate in found {
-        let (client, ..) = parts(candidate);
+        let client = ClientName::parse(candidate).client;
         if !seen_clients.contains(&client) {
             seen_clients.push(client);
-            corrections.push(format_name(candidate, version, setting));
+            corrections.push(format_name(candidate, name.written_version, name.setting));
         }
     }
     corrections

@@ -7,7 +7,7 @@ use alloc::string::ToString;
 use core::fmt;
 
 use super::package::has_own_versions;
-use super::{Client, back_end, index, parts, resolve, split_name, version};
+use super::{Client, ClientName, back_end, index, resolve, version};
 use crate::Error;
 #[cfg(doc)]
 use crate::ErrorId;
@@ -65,11 +65,11 @@ impl VersionNote {
             return Ok(client_note);
         }
 
-        let (client, version, _) = parts(name);
+        let name = ClientName::parse(name);
         if let Some(row) = row
-            && row.name == client
-            && row.covers_version(version)
-            && let Some(setting_note) = Self::for_name(name, row)
+            && row.name == name.client
+            && row.covers_version(name.version)
+            && let Some(setting_note) = Self::for_name(&name, row)
         {
             return Ok(Some(setting_note));
         }
@@ -85,7 +85,7 @@ impl VersionNote {
 
     /// Returns the note for a name that resolved to `row`, or `None` if there is nothing to warn
     /// about.
-    pub(super) fn for_name(name: &str, row: &'static Client) -> Option<Self> {
+    pub(super) fn for_name(name: &ClientName<'_>, row: &'static Client) -> Option<Self> {
         let warning = VersionWarning::for_name(name, row);
         let assumption = back_end::assumption(name);
         if warning.is_none() && assumption.is_none() {
@@ -98,10 +98,9 @@ impl VersionNote {
 impl VersionWarning {
     /// Returns the warning for the version in `name`, or `None` if `name` has no version or `row`
     /// was checked for it.
-    fn for_name(name: &str, row: &'static Client) -> Option<Self> {
-        let (package, version, setting) = split_name(name);
-        let version = version::numeric_part(version?)?;
-        if has_own_versions(package) {
+    fn for_name(name: &ClientName<'_>, row: &'static Client) -> Option<Self> {
+        let version = version::numeric_part(name.written_version?)?;
+        if has_own_versions(name.package) {
             return Some(Self::FrameworkVersion);
         }
         if !version::is_within(Some(version), row.since, None) {
@@ -113,7 +112,7 @@ impl VersionWarning {
         let key_policy =
             |row: &Client| row.partitioner().map(|partitioner| partitioner.keyed().to_string());
         let earlier_row = index::rows(row.name).find(|other| {
-            other.matches_setting(setting)
+            other.matches_setting(name.setting)
                 && other.until.is_some_and(|until| version::spans_bound(version, until))
                 && key_policy(other) != key_policy(row)
         });
