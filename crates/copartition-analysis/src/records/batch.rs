@@ -364,6 +364,9 @@ impl LineBlock {
     }
 
     /// Fills `separators`, using the fastest SIMD kernel that the CPU supports.
+    ///
+    /// `memchr_iter` starts a new search for each line. With short keys, that doubles the CPU time
+    /// of `spread --counts-only` (see `benches/results/files.md`).
     fn find_separators(&mut self) {
         let bytes = self.buffer.get(..self.end).expect("the block ends within its buffer");
         self.separators.clear();
