@@ -19,7 +19,7 @@ use std::collections::HashMap;
 use std::io::{Cursor, Read};
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, LostKeys};
+use copartition_analysis::records::{Batch, LostKeys, RecordMetadata};
 use copartition_analysis::{Error, ErrorKind};
 use copartition_input::{ReadOptions, ReadPurpose, detect};
 
@@ -33,6 +33,7 @@ type Records = Vec<(String, u32)>;
 struct ReadResult {
     keys: Vec<String>,
     partitions: Vec<u32>,
+    metadata: Vec<RecordMetadata>,
     note: String,
     warnings: Vec<String>,
     lost_keys: Option<LostKeys>,
@@ -52,6 +53,7 @@ fn read_from(input: impl Read + 'static, options: &ReadOptions) -> Result<ReadRe
         for record in batch.records() {
             result.keys.push(String::from_utf8_lossy(record.key.unwrap_or(b"no key")).into());
             result.partitions.extend(record.partition);
+            result.metadata.push(record.metadata);
         }
     }
     let source = detected.source.info();
@@ -709,4 +711,48 @@ fn a_short_log_that_a_common_client_explains_has_too_few_records() {
 
     let error = expect_cannot_tell(&render("", pattern, &randomly_placed_records()));
     assert!(error.contains("no known partitioner matches"), "{error}");
+}
+
+#[test]
+fn a_logged_consumer_record_keeps_its_timestamp_and_tombstone() {
+    let java = "ConsumerRecord(topic = t, partition = $P, leaderEpoch = 0, offset = $O, \
+        CreateTime = 1790000000000, serialized key size = $L, serialized value size = 9, \
+        headers = RecordHeaders(headers = [], isReadOnly = false), key = $K, value = $V)";
+    let python = "ConsumerRecord(topic='t', partition=$P, offset=$O, timestamp=1790000000000, \
+        key=b'$K', value=$V, headers=[], serialized_value_size=9)";
+    for (pattern, value, null) in [
+        (java, r#"{"a":1}"#, "null"),
+        (java, r#"{"key": ":)"}"#, "null"),
+        (java, "Order(id=1, zone=2)", "null"),
+        (java, "id=1, zone=2", "null"),
+        (java, &"x".repeat(2000), "null"),
+        (&java.replace("CreateTime", "LogAppendTime"), "v", "null"),
+        (&format!("[main] got [{java}] today"), "v", "null"),
+        (python, r#"b'{"a":1}'"#, "None"),
+        (python, "7", "None"),
+    ] {
+        let lines = |value| render("", &pattern.replace("$V", value), &orders());
+        let truncated = format!("{}abc", pattern.split_once("$V").unwrap().0);
+        let text = lines(value) + &lines(null) + &render("", &truncated, &orders());
+        let options = ReadOptions {
+            null_token: Some(null.into()),
+            ..options_for(ReadPurpose::KeysAndPartitions)
+        };
+        let result = read_from(Cursor::new(text), &options).unwrap();
+        assert_eq!(result.records(), vec![orders(); 3].concat(), "{pattern}");
+        for (index, size) in [(0, value.len() as u64), (40, 0), (80, 3)] {
+            let RecordMetadata { timestamp, tombstone, value_bytes, .. } = result.metadata[index];
+            let expected = (Some(1_790_000_000_000), Some(size == 0), Some(size));
+            assert_eq!((timestamp, tombstone, value_bytes), expected, "{}", result.note);
+        }
+    }
+}
+
+#[test]
+fn a_minus_sign_is_not_part_of_a_guessed_format() {
+    for pattern in ["key=$K partition=$P offset=$V", "offset=[$V] key=$K partition=$P"] {
+        let lines = |offset| render("", &pattern.replace("$V", offset), &orders());
+        let result = read(&(lines("-1") + &lines("5"))).unwrap();
+        assert_eq!((result.metadata[0].offset, result.metadata[40].offset), (None, Some(5)));
+    }
 }

@@ -15,7 +15,16 @@ const CONVENTIONAL_NAMES: [(usize, &[&str]); 8] = [
     (OFFSET_SLOT, &["offset"]),
     (
         TIMESTAMP_SLOT,
-        &["timestamp", "ts", "timestampms", "rowtime", "createtime", "time", "datetime"],
+        &[
+            "timestamp",
+            "ts",
+            "timestampms",
+            "rowtime",
+            "createtime",
+            "time",
+            "datetime",
+            "logappendtime",
+        ],
     ),
     (VALUE_SLOT, &["value", "payload", "content"]),
     (HEADERS_SLOT, &["headers"]),

@@ -49,6 +49,9 @@ pub(super) struct LineFormatParser {
     key_quoting: Option<KeyQuoting>,
     /// The same format without the quotes around the key, which a null key does not have.
     unquoted: Option<Box<Self>>,
+    /// The same format up to its value, for a log line whose value is truncated or continues on
+    /// the next line.
+    up_to_value: Option<Box<Self>>,
     /// Whether the key is inside double quotes, where a logger escapes it.
     has_double_quotes: bool,
     /// Whether any key may do without its quotes, as in logfmt.
@@ -99,6 +102,7 @@ impl LineFormatParser {
             is_log: false,
             key_quoting: None,
             unquoted: None,
+            up_to_value: None,
             has_double_quotes: format.split("%k").next().is_some_and(ends_inside_quotes),
             has_optional_quotes: format.contains("=\"%k\""),
             ksql: None,
@@ -116,9 +120,31 @@ impl LineFormatParser {
 
     /// Treats the input as a log, whose other lines are skipped, if the format has a key label and
     /// a partition, and matches one of `lines`.
-    pub(super) fn with_log_detection<'a>(self, mut lines: impl Iterator<Item = &'a [u8]>) -> Self {
+    pub(super) fn with_log_detection<'a>(
+        mut self,
+        mut lines: impl Iterator<Item = &'a [u8]>,
+    ) -> Self {
         let is_labelled = has_key_label(self.format.as_bytes()) && self.has_slot(PARTITION_SLOT);
+        if is_labelled {
+            self.up_to_value = self.cut_after_value();
+        }
         Self { is_log: is_labelled && lines.any(|line| self.split(line, 0).is_some()), ..self }
+    }
+
+    /// Returns this parser without the fields after the value, if there are some and none is read.
+    fn cut_after_value(&self) -> Option<Box<Self>> {
+        let [(Some(VALUE_SLOT), _), later @ ..] = self.fields.get(self.greedy_field..)? else {
+            return None;
+        };
+        if later.is_empty() || later.iter().any(|(slot, _)| slot.is_some()) {
+            return None;
+        }
+
+        let mut parser = self.clone();
+        parser.fields.truncate(self.greedy_field);
+        parser.fields.push((Some(VALUE_SLOT), Vec::new()));
+        parser.unquoted = self.unquoted.as_deref().and_then(Self::cut_after_value);
+        Some(Box::new(parser))
     }
 
     /// Reads ksqlDB's words for null. With `recovers_keys`, also converts its decoded keys to
@@ -154,7 +180,9 @@ impl LineFormatParser {
     /// in the row, so callers that just test a line pass 0.
     pub(super) fn split<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
         let Some(mut row) = self.split_exactly(line, line_number) else {
-            return self.split_with_other_quotes(line, line_number);
+            return self
+                .split_with_other_quotes(line, line_number)
+                .or_else(|| self.up_to_value.as_ref()?.split(line, line_number));
         };
         if let Cell::Text(key) = row.get(KEY_SLOT)
             && self.has_double_quotes

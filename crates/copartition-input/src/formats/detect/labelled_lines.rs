@@ -35,8 +35,8 @@ const MAX_FORMATS: usize = 40;
 ///
 /// Group 1 is the separator before the label, group 2 its name, group 3 an optional size, and
 /// group 4 the colon or equals sign. Group 5 is a conventional name that only a space follows, as
-/// in `partition 3`.
-const LABEL_PATTERN: &str = r#"(?i)(^|[ ,;:|\t({]+)['"]?(?:([a-z_][\w.]*)( ?\(-?\d+ bytes\))?['"]?( ?[:=] ?)|(partition|offset|key|value|payload|timestamp|topic) )"#;
+/// in `partition 3`. A name is one word, except for the sizes in Java's `ConsumerRecord`.
+const LABEL_PATTERN: &str = r#"(?i)(^|[ ,;:|\t({]+)['"]?(?:(serialized (?:key|value) size|[a-z_][\w.]*)( ?\(-?\d+ bytes\))?['"]?( ?[:=] ?)|(partition|offset|key|value|payload|timestamp|topic) )"#;
 
 /// Matches a record's position as the Java client prints it, such as `orders-3@17`. Group 1 is the
 /// topic, and group 2 the text between the offset and the key.
@@ -318,7 +318,62 @@ fn split_at_labels<'a>(
             break;
         }
     }
+
+    if fields.last().is_some_and(|last| last.placeholder == "%s")
+        && fields.iter().any(|field| field.placeholder == "%p")
+        && let Some(end) = find_value_end(line, field_start, &labels, is_in_most_lines)
+    {
+        fields.push(LabelledField { label: escape_literal(end), placeholder: "%h", text: "" });
+    }
     Some(fields.into_iter().flat_map(split_off_json).collect())
+}
+
+/// Returns the text that ends the value at `start`: the record's next label or its closing bracket.
+/// Returns `None` if neither the value nor the record is enclosed, so that the end is unknown.
+fn find_value_end<'a>(
+    line: &'a str,
+    start: usize,
+    labels: &[Captures<'a>],
+    is_in_most_lines: impl Fn(&str) -> bool,
+) -> Option<&'a str> {
+    let (before, value) = line.split_at_checked(start)?;
+    let length = enclosed_length(value).unwrap_or(value.len());
+    let bracket = find_pending_bracket(before).filter(|bracket| {
+        line.len() >= MAX_LINE_BYTES || value.split_at(length).1.contains(bracket)
+    });
+    if length == 0 && bracket.is_none() {
+        return None;
+    }
+
+    // The record's own labels have the same separator and sign as the value's label.
+    let punctuation =
+        |label: &Captures<'a>| [1, 4].map(|group| label.get(group).map(|text| text.as_str()));
+    let value_label =
+        labels.iter().find(|label| label.get(0).is_some_and(|text| text.end() == start))?;
+    labels
+        .iter()
+        .filter(|label| punctuation(label) == punctuation(value_label))
+        .filter_map(|label| label.get(0))
+        .find(|label| label.start() >= start + length && is_in_most_lines(label.as_str()))
+        .map(|label| label.as_str())
+        .or(bracket)
+}
+
+/// Returns the bracket that would close the innermost one that `text` leaves open.
+fn find_pending_bracket(text: &str) -> Option<&'static str> {
+    let mut pending = Vec::new();
+    for byte in text.bytes() {
+        match byte {
+            b'(' => pending.push(")"),
+            b'[' => pending.push("]"),
+            b'{' => pending.push("}"),
+            b')' | b']' | b'}' => {
+                pending.pop();
+            }
+            _ => {}
+        }
+    }
+    pending.pop()
 }
 
 /// Makes a value of the unlabelled JSON object that follows a field, as in `offset=7 {"zone": 2}`.
@@ -426,8 +481,12 @@ fn embedded_integer_format(
     placeholder: &str,
     is_in_most_lines: impl Fn(&str) -> bool,
 ) -> Option<String> {
-    let (before, rest) =
-        text.split_at(text.find(|c: char| c.is_ascii_digit()).filter(|index| *index <= 1)?);
+    let (before, rest) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
+    // A minus sign belongs to the integer.
+    let before = before.strip_suffix('-').unwrap_or(before);
+    if before.len() > 1 {
+        return None;
+    }
     let after = rest.trim_start_matches(|c: char| c.is_ascii_digit());
 
     // The text up to the next digit is literal if most lines have it. Otherwise one byte is.
