@@ -1050,8 +1050,8 @@ export interface Verified {
   readonly keys: number;
   /**
    * Whether the number of wrong records is within the limit. Null if too few keys were checked, if
-   * records could not be read, if the keys seem to be decoded, or if a history without times allows
-   * a stale partition count.
+   * records could not be read, if the keys seem to be decoded, or if missing times in the history
+   * or the records may hide a stale partition count.
    */
   readonly passed: boolean | null;
   /**

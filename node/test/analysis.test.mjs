@@ -133,7 +133,7 @@ test("every answer is the same as the command's document", () => {
 
 test('since is an error for rows of kcat -J, until their times are passed', () => {
   const rows = keys.map((key, at) => ({ key, partition: (java[at] + 1) % 12, ts: Date.now() }))
-  const message = /a record has no timestamp.*pass the option timestamps/
+  const message = /a record has no timestamp.*in the option timestamps/
   assert.throws(() => verify(rows, 12, { since: '1h' }), { code: 'input', message })
   const timestamps = rows.map((row) => row.ts)
   assert.equal(verify(rows, 12, { since: '1h', timestamps }).wrongRecords, 40)

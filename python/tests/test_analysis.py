@@ -165,7 +165,13 @@ def test_a_stored_result_without_passed_keeps_its_truth_value(name: str) -> None
     found = answer(BY_NAME[name])
     del found._given["passed"]
     stored = pickle.loads(pickle.dumps(found))
-    assert (bool(stored), stored.passed) == (True, None)
+    assert (bool(stored), stored.passed) == (True, True)
+
+
+def test_a_stored_result_that_could_not_tell_does_not_become_a_fault() -> None:
+    found = copartition.identify(KEYS[:1], JAVA[:1], 12)
+    del found._given["passed"]
+    assert pickle.loads(pickle.dumps(found)).passed is None
 
 
 @pytest.mark.parametrize("name", BY_NAME)

@@ -1241,7 +1241,7 @@ class Identified(Answer):
         """Whether one known partitioner explains the topic, and the topic has no fault. Null if
         there are too few or too many keys to tell, or if records could not be read.
         """
-        return self._given.get("passed")
+        return self._given.get("passed", self._passed or None)
 
     @property
     def partitioner(self) -> str | None:
@@ -1838,8 +1838,8 @@ class Verified(Answer):
     @property
     def passed(self) -> bool | None:
         """Whether the number of wrong records is within the limit. Null if too few keys were
-        checked, if records could not be read, if the keys seem to be decoded, or if a history
-        without times allows a stale partition count.
+        checked, if records could not be read, if the keys seem to be decoded, or if missing
+        times in the history or the records may hide a stale partition count.
         """
         return self._given["passed"]
 
@@ -2272,7 +2272,7 @@ class Compared(Answer):
         """Whether all topics are co-partitioned with the first. Null if no comparison failed, but
         one could not be decided.
         """
-        return self._given.get("passed")
+        return self._given.get("passed", self._passed or None)
 
     @property
     def topics(self) -> list[ComparedTopic]:
@@ -2910,7 +2910,7 @@ class CheckedConfig(Answer):
         ignored, refused or deprecated. Null if the selected partitioner is unknown. Unlike this
         field, the CLI's exit status does not depend on the target partitioner.
         """
-        return self._given.get("passed")
+        return self._given.get("passed", self._passed or None)
 
     @property
     def client(self) -> str:

@@ -226,14 +226,17 @@ impl ObservedTopic {
         }
     }
 
-    /// Validates a record's partition and weight, and adds the record.
+    /// Validates a record's partition and weight, and adds the record. A row with the weight 0
+    /// stands for no record, so it does not show that its key is on its partition.
     fn add_record(&mut self, record: &Record<'_>) -> Result<(), Error> {
         let partition = record.partition.ok_or_else(Error::missing_partition)?;
         if let Some(message) = partition_range_error(partition, self.partition_count.get()) {
             return Err(Error::new(message));
         }
         checked_add_records(self.record_count, record.weight).map_err(Error::new)?;
-        self.add_key(record.key, partition, record.weight, record.metadata);
+        if record.weight > 0 {
+            self.add_key(record.key, partition, record.weight, record.metadata);
+        }
         Ok(())
     }
 

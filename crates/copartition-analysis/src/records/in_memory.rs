@@ -66,15 +66,16 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> InMemorySource<F> {
     ///
     /// # Errors
     ///
-    /// Returns the error of `consume`. If timestamps are missing, it names the argument to pass.
+    /// Returns the error of `consume`. If timestamps are missing, it names their option.
     pub fn pass_to(
         mut self,
         consume: impl FnOnce(&mut dyn RecordSource) -> Result<(), Error>,
     ) -> Result<(), Error> {
         consume(&mut self).map_err(|error| match error.kind() {
-            ErrorKind::MissingTimestamp => {
-                error.with_hint("; pass the option timestamps, or leave out since")
-            }
+            ErrorKind::MissingTimestamp => error.with_hint(
+                "; since needs a time of 0 or more for each record in the option timestamps. \
+                 Leave out the records that have none, or leave out since",
+            ),
             _ => error,
         })
     }

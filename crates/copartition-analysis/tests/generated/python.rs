@@ -8,7 +8,7 @@ use super::deprecated;
 use super::shape::{Field, FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
 /// The pairs of class and field that results stored by an earlier version lack. Their properties
-/// return `None` for such results.
+/// return `None` for such results, except that `passed` is true if the result is.
 const ADDED_FIELDS: &[(&str, &str)] = &[
     ("SplitKeys", "undecided_keys"),
     ("Identified", "passed"),
@@ -97,6 +97,9 @@ fn field_property(shape: &Shape, field: &Field, enum_names: &[&str]) -> String {
     let nested_class = field.field_type.shape_name().filter(|nested| !enum_names.contains(nested));
     let value = match nested_class {
         Some(class) => format!("self._made({class}, \"{name}\")"),
+        None if is_optional && name == "passed" => {
+            r#"self._given.get("passed", self._passed or None)"#.into()
+        }
         None if is_optional => format!("self._given.get(\"{name}\")"),
         None => format!("self._given[\"{name}\"]"),
     };

@@ -32,21 +32,21 @@ use copartition::{HashedInput, PartitionCount, Placement, Resolved};
 
 use self::result::VerifyQuery;
 pub use self::result::{Mismatch, Verified, VerifiedTotals};
-use crate::advice::Diagnosis;
+use crate::advice::{Advice, Diagnosis};
 use crate::analysis::Analysis;
 use crate::arguments::{MismatchLimit, PartitionCountPeriod, epoch_to_millis};
 use crate::defaults;
 use crate::error::Error;
 use crate::forms::HashedFormVotes;
-use crate::inference::new_checked_topic;
+use crate::inference::{Verdict, new_checked_topic};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, RuleInput, ShownKey, assigned_partition,
 };
 use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_LISTED_BYTES};
 use crate::observed::ObservedTopic;
 use crate::records::{
-    Batch, BatchPlacements, Coverage, KeyDigestMap, LineError, Record, RecordFilter, RecordSource,
-    checked_add_records, for_each_batch, partition_range_error,
+    Batch, BatchPlacements, Coverage, KeyDigestMap, KeyFidelity, LineError, Record, RecordFilter,
+    RecordSource, checked_add_records, for_each_batch, partition_range_error,
 };
 
 /// The memory limit in bytes for the keys of the buffered records.
@@ -143,6 +143,9 @@ pub struct VerifyAnalysis {
     /// The diagnosis needs the right records too: their number and times show which producer is the
     /// main one.
     sample: ObservedTopic,
+    /// With `only_keys`, a sample of all keys, unless they are known to be exact. A few selected
+    /// keys are not enough to show that the input has decoded them.
+    unfiltered: ObservedTopic,
     /// Decides which bytes of the keys are hashed.
     form_votes: HashedFormVotes,
     /// For a partitioner that hashes something other than the key: whether the keys contain that.
@@ -191,6 +194,11 @@ impl VerifyAnalysis {
         };
         Self {
             sample: new_topic(key_memory),
+            unfiltered: ObservedTopic::with_memory_limit(
+                current_count,
+                ObservedTopic::MAX_INFERENCE_KEYS,
+                key_memory / 2,
+            ),
             form_votes: HashedFormVotes::default(),
             input_evidence: HashedInputEvidence::default(),
             buffer: Some(RecordBuffer::default()),
@@ -217,6 +225,7 @@ impl VerifyAnalysis {
                 dead_letters_on_source_partition: 0,
                 null_key_records: 0,
                 older_records,
+                undated_records: None,
                 suggested_key_format: None,
             },
             history,
@@ -257,6 +266,7 @@ impl VerifyAnalysis {
         let info = source.info();
         self.coverage.merge(info.coverage());
         self.sample.lower_key_fidelity(info.key_fidelity);
+        self.unfiltered.lower_key_fidelity(info.key_fidelity);
         self.totals.older_records = self
             .totals
             .older_records
@@ -303,6 +313,9 @@ impl VerifyAnalysis {
         is_on_source_partition: bool,
     ) -> Result<(), Error> {
         let time = record.metadata.timestamp;
+        if self.options.only_keys.is_some() {
+            self.add_unfiltered(record);
+        }
         let is_other_key =
             |only: &HashSet<Vec<u8>>| record.key.is_none_or(|key| !only.contains(key));
         if self.options.only_keys.as_ref().is_some_and(is_other_key) {
@@ -314,6 +327,9 @@ impl VerifyAnalysis {
             self.history.iter().map(|period| period.partition_count.get()).max().unwrap_or(0);
         if let Some(error) = partition_range_error(partition, max_count) {
             return Err(Error::new(error));
+        }
+        if record.weight == 0 {
+            return Ok(());
         }
 
         self.totals.records =
@@ -357,6 +373,40 @@ impl VerifyAnalysis {
             self.classify_buffered();
         }
         Ok(())
+    }
+
+    /// Adds a record to `unfiltered`. An invalid partition is no error, since the record may not be
+    /// among those to check.
+    fn add_unfiltered(&mut self, record: &Record<'_>) {
+        if self.sample.metadata().key_fidelity != KeyFidelity::Exact
+            && record.weight > 0
+            && let Some(partition) = record.partition
+            && partition < self.unfiltered.partition_count().get()
+        {
+            self.unfiltered.add_key(record.key, partition, 1, record.metadata);
+        }
+    }
+
+    /// Diagnoses the checked records. With `only_keys`, their keys also count as decoded if the
+    /// whole input's do, and that explains the wrong records.
+    fn diagnose(&self) -> Diagnosis {
+        let mut diagnosis = Diagnosis::new(&self.sample);
+        if self.totals.wrong_records == 0 || self.unfiltered.record_count() == 0 {
+            return diagnosis;
+        }
+
+        let Diagnosis { inference, health, .. } = Diagnosis::new(&self.unfiltered);
+        // Without an inferred rule, a form is suspected only if every key fits it.
+        let is_explained = matches!(inference.verdict, Verdict::None | Verdict::TooFew)
+            || self
+                .misplaced
+                .representatives_with_empty_key()
+                .all(|(key, occurrence)| inference.explains(key, occurrence.partition));
+        if health.suspected_original_form().is_some() && is_explained {
+            diagnosis.health.key_doubt = health.key_doubt;
+            diagnosis.advice = Advice::new(&self.sample, &diagnosis.inference, &diagnosis.health);
+        }
+        diagnosis
     }
 
     /// Classifies the buffered records with the hashed form that leads the vote, and ends
@@ -419,6 +469,13 @@ impl VerifyAnalysis {
             self.totals.right_records += record.weight;
             if is_on_source_partition {
                 self.totals.dead_letters_on_source_partition += record.weight;
+            } else if time.is_none()
+                && let Some(last_ended) = periods.iter().rposition(|period| period.until.is_some())
+                && !expected
+                    .skip(last_ended + 1)
+                    .any(|placement| placement == Placement::Partition(partition))
+            {
+                *self.totals.undated_records.get_or_insert(0) += record.weight;
             }
             return;
         }
@@ -487,7 +544,7 @@ impl Analysis for VerifyAnalysis {
         self.discount_uncertain_records();
 
         let needs_diagnosis = self.totals.wrong_records > 0 || self.history.len() > 1;
-        let diagnosis = needs_diagnosis.then(|| Diagnosis::new(&self.sample));
+        let diagnosis = needs_diagnosis.then(|| self.diagnose());
 
         // So far, `dead_letters_on_source_partition` counts only records whose dead-letter header
         // names the partition that they are on. If there are any, the headers are trusted, and the

@@ -193,7 +193,16 @@ impl Verified {
             Some(1) => "; 1 older record was left out".into(),
             Some(records) => format!("; {records} older records were left out"),
         };
-        format!("{name}{since}: {outcome}{allowed_suffix}{null_key_suffix}{older_suffix}")
+        let undated_suffix = match self.totals.undated_records {
+            Some(records) => format!(
+                "; the history's time was not checked for {records} with an earlier partition \
+                 count and no timestamp"
+            ),
+            None => String::new(),
+        };
+        format!(
+            "{name}{since}: {outcome}{allowed_suffix}{null_key_suffix}{older_suffix}{undated_suffix}"
+        )
     }
 
     /// Says how the records were checked, if this is an internal topic or a dead-letter topic.

@@ -124,6 +124,10 @@ pub struct VerifiedTotals {
     /// live topic, whose older records are not read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub older_records: Option<u64>,
+    /// The number of right records that fit only an earlier partition count, and have no timestamp
+    /// to compare with the history's time. Absent if there are none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub undated_records: Option<u64>,
     /// The key format to check again with, such as long, if `passed` is null because the keys seem
     /// to have been decoded to text; otherwise absent.
     #[serde(skip_serializing_if = "Option::is_none")]
