@@ -502,7 +502,7 @@ fn explicit_fields_give_the_offset_timestamp_and_value() -> Result<()> {
         assert_eq!(read_error(InputFormat::Csv, input.as_bytes(), &options), expected);
     }
     let negative_offset = read(InputFormat::Csv, b"k,p,o,t,v\na,0,-1,1,x\n", &options)?;
-    assert_eq!(negative_offset.records[0].1.offset, None);
+    assert_eq!(negative_offset.records.first().map(|record| record.1.offset), Some(None));
     let without_value_field =
         read(InputFormat::Ndjson, b"{\"k\":\"a\",\"p\":1,\"o\":1,\"t\":1,\"w\":1}\n", &options)?;
     assert_eq!(without_value_field.warnings, ["in: no record has a field v"]);

@@ -29,6 +29,7 @@ pub(crate) struct KeyBatch<'py> {
     format: Option<KeyFormat>,
 }
 
+#[allow(clippy::large_enum_variant, reason = "a call has only one, and a box would slow it down")]
 enum KeySource<'py> {
     Arrow(ArrayReader, ColumnType),
     Numpy(NumpyKeys<'py>),
