@@ -1050,8 +1050,8 @@ export interface Verified {
   readonly keys: number;
   /**
    * Whether the number of wrong records is within the limit. Null if too few keys were checked, if
-   * records could not be read, if the keys seem to be decoded, or if missing times in the history
-   * or the records may hide a stale partition count.
+   * records could not be read, if the keys seem to be decoded, or if a history without times allows
+   * a stale partition count.
    */
   readonly passed: boolean | null;
   /**
@@ -1095,6 +1095,11 @@ export interface Verified {
    * have been decoded to text; otherwise absent.
    */
   readonly suggestedKeyFormat?: string | null;
+  /**
+   * The number of right records that fit only an earlier partition count, and have no timestamp to
+   * compare with the history's time. Absent if there are none.
+   */
+  readonly undatedRecords?: number | null;
   /**
    * True if `wrong_records` is a lower bound, because a dead-letter topic without headers has too
    * many keys; otherwise absent.

@@ -1838,8 +1838,8 @@ class Verified(Answer):
     @property
     def passed(self) -> bool | None:
         """Whether the number of wrong records is within the limit. Null if too few keys were
-        checked, if records could not be read, if the keys seem to be decoded, or if missing
-        times in the history or the records may hide a stale partition count.
+        checked, if records could not be read, if the keys seem to be decoded, or if a history
+        without times allows a stale partition count.
         """
         return self._given["passed"]
 
@@ -1914,6 +1914,13 @@ class Verified(Answer):
         seem to have been decoded to text; otherwise absent.
         """
         return self._given.get("suggested_key_format")
+
+    @property
+    def undated_records(self) -> int | None:
+        """The number of right records that fit only an earlier partition count, and have no
+        timestamp to compare with the history's time. Absent if there are none.
+        """
+        return self._given.get("undated_records")
 
     @property
     def wrong_records_partial(self) -> bool | None:
