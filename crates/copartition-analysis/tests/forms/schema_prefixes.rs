@@ -110,14 +110,15 @@ fn ids_under_a_concurrent_schema_that_the_other_topic_lacks_do_not_pass() -> Tes
 
     for compared in [orders.run_compare(&customers)?, customers.run_compare(&orders)?] {
         assert_eq!(compared.passed, None);
-        assert!(compared.comparisons[0].sentence.contains("with schema id 57"));
-        assert!(compared.comparisons[0].advice[0].contains("compare only the records of the type"));
+        let comparison = compared.comparisons.first().expect("two topics have one comparison");
+        assert!(comparison.sentence.contains("with schema id 57"));
+        assert!(comparison.advice.concat().contains("compare only the records of the type"));
     }
     let with_new_customer = customers.clone().send("murmur2", [vec![0, 0, 0, 0, 57, 126]])?;
     assert_eq!(orders.run_compare(&with_new_customer)?.passed, None);
     assert_eq!(orders.run_compare(&orders)?.passed, Some(true));
 
-    orders.records.retain(|record| record.key[4] == 41);
+    orders.records.retain(|record| record.key.get(4) == Some(&41));
     assert_eq!(orders.run_compare(&customers)?.passed, Some(true));
     Ok(())
 }
