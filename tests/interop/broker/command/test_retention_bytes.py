@@ -41,7 +41,7 @@ def follow(lab, broker, steps, new):
         elif text.startswith(("Copy", "Check the copy")):
             done = paste(step, "", new)
             assert done.returncode == 0, done.stdout + done.stderr
-            assert (WARNING in done.stderr) == text.startswith("Copy the records now")
+            assert (WARNING in done.stderr) == text.startswith("Copy")
         elif text.startswith("Compare the size"):
             assert f"retention.bytes ({LIMIT})" in text and "kafka-log-dirs.sh" in text
             assert largest_partition(broker, new) > LIMIT
@@ -65,11 +65,11 @@ def test_the_steps_keep_every_record_unless_the_size_is_not_compared(broker):
     assert by_key(lab.read("careful")) == by_key(lab.read(old))
 
 
-def test_the_warning_starts_above_the_limit_and_counts_earlier_runs(broker):
+def test_the_warning_starts_above_the_limit_or_if_the_size_is_unknown(broker):
     lab = Lab(broker.bootstrap_servers)
     # Each record counts as 1,000 bytes.
     old, new = lab.topic(4, create_records(100, 4), {"retention.bytes": "100000"}), lab.topic(1)
     assert WARNING not in lab.run(old, new)
     lab.send(old, create_records(1, 4))
-    assert WARNING in lab.run(old, new)
+    assert "cannot tell the size" in lab.run(old, new)
     assert WARNING in lab.run(old, lab.topic(1), "--dry-run")

@@ -65,7 +65,7 @@ def test_a_codec_that_the_samples_miss_is_found_before_any_write(lab, broker, hi
     old, new = lab.topic(1), lab.topic(2)
     count = hide_batches(lab, old, hidden)
     printed = lab.run(old, new, "-P", "java", "-X", "max.partition.fetch.bytes=1000")
-    assert f"starting again with {expected}" in printed and f"copied {count:,} records" in printed
+    assert f"switching to {expected}" in printed and f"copied {count:,} records" in printed
     assert stored_codecs(broker, new) == {expected}
     assert by_key(lab.read(new)) == by_key(lab.read(old))
 
@@ -94,6 +94,14 @@ def test_fetches_fit_the_users_limit_for_responses(lab):
     old, new = lab.topic(2, RECORDS * 25), lab.topic(2)
     for flags in ([], ["--check"]):
         lab.run(old, new, "-X", "receive.message.max.bytes=2097152", *flags)
+
+
+def test_a_zstd_batch_above_the_users_limit_names_that_limit(lab):
+    old, new = lab.topic(1), lab.topic(1)
+    lab.send(old, [Record(b"k", bytes(3_000_000))], "zstd")
+    setting = "receive.message.max.bytes"
+    assert f"must fit {setting}" in lab.refusal(old, new, "-X", f"{setting}=2097152")
+    assert "copied 1 record" in lab.run(old, new, "-X", f"{setting}=20000000")
 
 
 @pytest.mark.parametrize("codec", ["none", "zstd"])

@@ -65,13 +65,13 @@ def copy(options: Options) -> None:
                 copier.run(copied)
                 return
             except _CodecMismatchError as error:
-                codec, reason = error.codec, f"{options.old} has batches with another codec"
+                codec, reason = error.codec, f"the samples of {options.old} missed a codec"
             except RecordTooLargeError:
                 if explicit_codec or copier.codec == GZIP:
                     raise
                 codec, reason = GZIP, "a large record may fit if it is compressed"
             copied += copier.written_count
-            print_note(f"starting again with {codec}, because {reason}")
+            print_note(f"switching to {codec}, because {reason}. Reading the rest again")
 
 
 class _CodecMismatchError(Exception):

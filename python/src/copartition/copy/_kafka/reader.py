@@ -202,6 +202,12 @@ def _take_records(
                 f"{topic}: Kafka deleted records of partition {partition} while they were read. "
                 "Raise retention.ms and retention.bytes, and run this again"
             )
+        elif error.code() == KafkaError._BAD_COMPRESSION:
+            raise CopyError(
+                f"{topic}: cannot decompress a batch of partition {partition}: {error.str()}. "
+                "A zstd batch must fit receive.message.max.bytes after decompression, so try a "
+                "higher value with -X"
+            )
         elif _is_failure(message):
             raise KafkaException(error)
     return records

@@ -40,7 +40,6 @@ class RetentionCheck:
         self._oldest_lost_time = math.inf
         # The uncompressed bytes that the copy adds to each new partition.
         self._sizes = [0] * new.partitions
-        self._record_count = 0
         self._snapshots = []
         retention_ms = new.retention("ms")
         # Nothing expires if the retention is unlimited, or if the broker assigns new timestamps.
@@ -68,7 +67,6 @@ class RetentionCheck:
                 ):
                     self._oldest_lost_time = min(self._oldest_lost_time, timestamp)
         if min(self._old.retention("bytes"), self._new.retention("bytes")) < math.inf:
-            self._record_count += len(records)
             for (key, value, headers, *_), new_partition in zip(
                 records, new_partitions, strict=True
             ):
@@ -86,25 +84,24 @@ class RetentionCheck:
         if max(self._sizes) > new.retention("bytes"):
             size = max(self._sizes)
             self._refuse("retention.bytes", f"A partition gets {size:,} bytes before compression")
-        if self._record_count:
-            self._warn_if_old_limit_is_too_low()
+        self._warn_about_size()
 
-    def _warn_if_old_limit_is_too_low(self) -> None:
-        """Warns if giving the new topic the old one's retention.bytes might delete records."""
-        old, new = self._old, self._new
-        # The records of earlier runs are not read, so they count with this run's average size.
-        average_size = sum(self._sizes) / self._record_count
-        largest = max(
-            added + (end - start) * average_size
-            for added, start, end in zip(self._sizes, new.starts, new.ends, strict=True)
+    def _warn_about_size(self) -> None:
+        """Warns unless the copy is known to fit the retention.bytes of both topics."""
+        new, size = self._new, max(self._sizes)
+        limited = min(self._old, new, key=lambda topic: topic.retention("bytes"))
+        limit = limited.retention("bytes")
+        if size > limit:
+            reason = f"a partition of {new.name} gets {size:,} bytes before compression"
+        elif limit < math.inf and new.ends != new.starts:
+            reason = f"this run cannot tell the size of the records that {new.name} already has"
+        else:
+            return
+        print_note(
+            f"retention.bytes={limit} of {limited.name} might not hold the copy: {reason}. Find "
+            f"the largest partition of {new.name} with kafka-log-dirs.sh after the copy. With a "
+            "limit below that size, Kafka deletes records"
         )
-        if largest > old.retention("bytes"):
-            print_note(
-                f"retention.bytes={old.retention('bytes')} of {old.name} might not hold the copy: "
-                f"a partition of {new.name} will have about {largest:,.0f} bytes before "
-                f"compression. Before you limit {new.name}, find its largest partition with "
-                "kafka-log-dirs.sh, and choose a limit above that size, or Kafka deletes records"
-            )
 
     def _refuse(self, setting: str, reason: str) -> None:
         raise CopyError(
