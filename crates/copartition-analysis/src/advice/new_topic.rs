@@ -68,7 +68,7 @@ pub(super) fn compare_size(settings: &TopicSettings) -> Option<Instruction> {
     };
     let text = format!(
         "Compare the size of the largest partition of NEW with the old topic's \
-         retention.bytes{limit}. If the partition is larger, Kafka would delete records: in the \
+         retention.bytes{limit}. If the partition is larger, Kafka would remove records: in the \
          next step, set retention.bytes above that size instead, with room to grow."
     );
     let command = "kafka-log-dirs.sh --bootstrap-server BROKER --describe --topic-list NEW";

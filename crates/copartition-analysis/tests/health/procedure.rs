@@ -142,7 +142,7 @@ fn the_report_says_when_the_tombstones_may_expire() -> TestResult {
 fn a_topic_that_is_not_compacted_gets_no_steps_for_deletes() -> TestResult {
     let topic = History { is_compacted: false, ..ineffective_tombstones(LIBRDKAFKA) }.to_topic()?;
     let report = commands::identify(&topic)?.report;
-    assert_eq!(parse_steps(&report).len(), 15, "{report}");
+    assert_eq!(parse_steps(&report).len(), 16, "{report}");
 
     for Step { text, .. } in parse_steps(&report) {
         let text = text.to_lowercase();
@@ -161,7 +161,7 @@ fn the_reports_have_their_steps_in_the_order_of_the_manual() -> TestResult {
         [commands::identify(&topic)?, commands::split_keys(&topic)?, commands::verify(&topic)?]
     {
         let (_, mut rest) = page.split_once("<!-- steps").ok_or("the page has no steps")?;
-        assert_eq!(parse_steps(&output.report).len(), 17);
+        assert_eq!(parse_steps(&output.report).len(), 18);
 
         for Step { text, .. } in parse_steps(&output.report) {
             // The manual's steps are those of `plan`, which makes the rebuild a condition.
