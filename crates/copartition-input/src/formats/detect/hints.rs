@@ -197,7 +197,7 @@ impl HintFinder<'_> {
 
 /// Says why none of the guesses was confirmed.
 fn explain_unconfirmed(guesses: &[SampledCandidate]) -> &'static str {
-    // A column of equal values, taken for the keys, can fit by chance in an input of any length.
+    // If a guess reads a constant column as the keys, it can fit by chance in a long input too.
     let is_any_plausible = guesses.iter().any(has_plausible_keys);
     let fits = |guess: &SampledCandidate| {
         let partition_count = guess.candidate.mapping.options.partition_count;
