@@ -119,8 +119,11 @@ class Operator:
 
     def take(self, step):
         text, services = " ".join(step.split()), self.services
-        if text.startswith(("Raise", "Create", "Copy", "Check", "Restore")):
+        if text.startswith(("Raise", "Copy", "Check", "Restore")):
             self.run(step)
+        elif text.startswith("Create"):
+            self.run(step)
+            self.lab.partitions[self.new] = self.lab.partitions[self.old]
         elif text.startswith("Measure the outage"):
             assert "the check took" in self.run(step, statuses=(1,))
         elif text.startswith("Compare the size of the largest partition"):
