@@ -8,6 +8,9 @@
 
 #![expect(clippy::indexing_slicing, reason = "indexing JSON gives null for a missing field")]
 
+#[cfg(feature = "rdkafka-0-40")]
+extern crate rdkafka_0_40 as rdkafka;
+
 use std::error::Error;
 use std::io::Write;
 use std::time::Duration;

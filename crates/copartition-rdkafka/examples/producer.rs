@@ -2,6 +2,9 @@
 //!
 //! Usage: `producer BOOTSTRAP TOPIC`
 
+#[cfg(feature = "rdkafka-0-40")]
+extern crate rdkafka_0_40 as rdkafka;
+
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 

@@ -5,6 +5,7 @@
 //! equal keys to the same partition.
 //!
 //! ```no_run
+//! # #[cfg(feature = "rdkafka-0-40")] use rdkafka_0_40 as rdkafka;
 //! use copartition_rdkafka::Partitioner;
 //! use rdkafka::ClientConfig;
 //! use rdkafka::producer::{BaseRecord, DefaultProducerContext, Producer};
@@ -23,10 +24,16 @@
 //! `FutureProducer` does not accept a partitioner. Instead, compute the partition of each
 //! `FutureRecord` with [`copartition::Partitioner`] and set it on the record.
 //!
+//! This crate uses `rdkafka` 0.39, or 0.40 with the feature `rdkafka-0-40`. The version must be the
+//! one that your project uses.
+//!
 //! This crate disables the default features of `rdkafka`. Enable the features that you need in your
 //! own dependency on `rdkafka`.
 
 #![forbid(unsafe_code)]
+
+#[cfg(feature = "rdkafka-0-40")]
+extern crate rdkafka_0_40 as rdkafka;
 
 mod context;
 mod partitioner;

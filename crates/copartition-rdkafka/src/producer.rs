@@ -14,7 +14,7 @@ use crate::{Context, Partitioner};
 /// configuration is `config` with two additions:
 ///
 /// - `compression.level` is set to its default, -1, unless it is set already. With a custom
-///   partitioner, the rdkafka crate 0.39 crashes unless at least one topic property is set.
+///   partitioner, the rdkafka crate crashes unless at least one topic property is set.
 /// - `sticky.partitioning.linger.ms` is set to 0 if `partitioner` must handle records without a
 ///   key. With any other value, librdkafka does not call the partitioner for such records.
 ///
@@ -24,6 +24,7 @@ use crate::{Context, Partitioner};
 /// rdkafka crate reports when it creates the producer.
 ///
 /// ```
+/// # #[cfg(feature = "rdkafka-0-40")] use rdkafka_0_40 as rdkafka;
 /// use copartition_rdkafka::{Partitioner, base_producer};
 /// use rdkafka::{ClientConfig, producer::DefaultProducerContext};
 ///

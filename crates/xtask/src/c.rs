@@ -155,9 +155,11 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     if scope != Scope::Quick
         && let Some(options) = tools::skip_if_missing(cli::prebuilt_librdkafka_options(workspace))?
     {
-        let mut cargo = workspace.cargo();
-        passed +=
-            run_tests(cargo.args(["test", "--package", "copartition-rdkafka"]).args(options))?;
+        for features in ["--features=", "--features=rdkafka-0-40"] {
+            let mut cargo = workspace.cargo();
+            cargo.args(["test", "--package", "copartition-rdkafka", features]);
+            passed += run_tests(cargo.args(&options))?;
+        }
     }
     Ok(passed)
 }
