@@ -81,14 +81,26 @@ inline std::string key_i64(std::int64_t value) {
     return std::string(bytes(serialized));
 }
 
-/** Returns a view of contiguous std::int32_t values as a batch of keys, serialized by key_i32. */
-template <class Container> cop_keys keys_i32(const Container &values) {
-    return cop_keys_i32(std::data(values), std::size(values));
+namespace detail {
+
+/** Views integers as the type of the same width that the C functions take. The bits are the same. */
+template <class Target, class Value> const Target *as_integers(const Value *values) {
+    static_assert(std::is_integral_v<Value> && sizeof(Value) == sizeof(Target),
+                  "keys_i32 takes 32-bit integers, and keys_i64 takes 64-bit integers: "
+                  "copy other values into a std::vector of that type");
+    return reinterpret_cast<const Target *>(values);
 }
 
-/** Returns a view of contiguous std::int64_t values as a batch of keys, serialized by key_i64. */
+} // namespace detail
+
+/** Returns a view of contiguous 32-bit integers as a batch of keys, serialized by key_i32. */
+template <class Container> cop_keys keys_i32(const Container &values) {
+    return cop_keys_i32(detail::as_integers<std::int32_t>(std::data(values)), std::size(values));
+}
+
+/** Returns a view of contiguous 64-bit integers as a batch of keys, serialized by key_i64. */
 template <class Container> cop_keys keys_i64(const Container &values) {
-    return cop_keys_i64(std::data(values), std::size(values));
+    return cop_keys_i64(detail::as_integers<std::int64_t>(std::data(values)), std::size(values));
 }
 
 /** A client's partitioner. Copies are cheap, and any number of threads may share one. */

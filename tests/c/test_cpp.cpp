@@ -27,6 +27,17 @@ template <class Call> copartition::error catch_error(Call call) {
     std::abort();
 }
 
+// Checks that a batch of another integer type has the partitions of its single keys.
+template <class Value, class Signed>
+void check_integer_batch(const copartition::partitioner &java, std::string (*to_key)(Signed),
+                         cop_keys (*to_keys)(const std::vector<Value> &)) {
+    const std::vector<Value> values{42, static_cast<Value>(-1), static_cast<Value>(-1) / 2 + 1};
+    const auto partitions = java.partition_batch(to_keys(values), 1000);
+    for (std::size_t i = 0; i < values.size(); i++) {
+        CHECK(partitions.at(i) == java.partition(to_key(static_cast<Signed>(values[i])), 1000));
+    }
+}
+
 int main() {
     const copartition::partitioner java("java");
     CHECK(java.partition("user-3", 6) == 5);
@@ -85,6 +96,10 @@ int main() {
     const std::vector<std::int64_t> longs(100, 42);
     CHECK(java.partition_batch(copartition::keys_i32(ints), 16) == Partitions(100, 8));
     CHECK(java.partition_batch(copartition::keys_i64(longs), 12) == Partitions(100, 4));
+    check_integer_batch<long long>(java, copartition::key_i64, copartition::keys_i64);
+    check_integer_batch<unsigned long long>(java, copartition::key_i64, copartition::keys_i64);
+    check_integer_batch<std::uint64_t>(java, copartition::key_i64, copartition::keys_i64);
+    check_integer_batch<std::uint32_t>(java, copartition::key_i32, copartition::keys_i32);
     const auto bad_batch = catch_error([&] { (void)java.partition_batch({"a"}, 0); });
     CHECK(bad_batch.status() == COP_STATUS_PARTITION_COUNT);
     return 0;
