@@ -2,12 +2,12 @@
 // alone the client's own `'partitioner': 'murmur2_random'` would be enough.
 
 import { once } from 'node:events'
-import { partitioned } from 'copartition/node-rdkafka'
+import { setPartitioner } from 'copartition/node-rdkafka'
 import rdkafka from 'node-rdkafka'
 
 const [bootstrap, topic] = process.argv.slice(2)
 const settings = { 'bootstrap.servers': bootstrap, dr_cb: true }
-const producer = partitioned(new rdkafka.Producer(settings), 'java')
+const producer = setPartitioner(new rdkafka.Producer(settings), 'java')
 producer.setPollInterval(10)
 
 producer.connect()

@@ -1,31 +1,32 @@
 'use strict'
 
-// A partitioner for the KafkaJS-style producer of @confluentinc/kafka-javascript. The client has no
-// option for one, so that the producer is wrapped and each record gets its partition.
+// A partitioner for the KafkaJS-style producer of @confluentinc/kafka-javascript, which has no option
+// for one. `setPartitioner` changes the producer itself, and `partitioned` wraps it.
 
 const native = require('#native')
-const { ConfluentAdmin } = require('./confluent_admin.cjs')
-const { HeldRecords } = require('./held_records.cjs')
-const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
-const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
-const { PartitionCounts } = require('./partition_counts.cjs')
+const {
+  ConfluentRouter,
+  DEFAULT_NAME,
+  ORDERED_METHODS,
+  afterClientCreation,
+  checkConfluentProducer,
+} = require('./confluent_router.cjs')
+const { setPartitioner } = require('./confluent_set_partitioner.cjs')
+const { claimProducer } = require('./interception.cjs')
+const { openPlacements } = require('./librdkafka_placement.cjs')
 const { bindMethods, createWrapper } = require('./producer_wrapper.cjs')
-const { Diversion, divert, produce, snapshot } = require('./serialized_records.cjs')
+const { Diversion, divert, produce } = require('./serialized_records.cjs')
 
-const WANTED = 'a KafkaJS-style producer of @confluentinc/kafka-javascript'
 const ITSELF = 'the result of kafka.producer() itself, so that its serialized keys can be seen'
-// Methods that affect earlier records: held records must be sent first.
-const AFTER_SENDS = ['transaction', 'sendOffsets', 'commit', 'abort', 'flush', 'disconnect']
-// The client's own timeouts of these methods, in milliseconds.
-const TIMEOUT = { flush: 500, others: 5_000 }
 const CLIENT = {
+  name: 'partitioned',
   formatCall: (name) => `partitioned(producer, '${name}')`,
-  defaultName: "'confluent-kafka-javascript', or 'confluent-kafka-javascript:kafkajs' with a kafkaJS block",
+  defaultName: DEFAULT_NAME,
   fetchesCounts: true,
 }
 
 function partitioned(producer, partitioner, options) {
-  checkProducer(producer, WANTED, ['send', 'dependentAdmin'])
+  checkConfluentProducer(producer)
   // An object with only the public methods gets messages that have their partition. That is right
   // unless a client with serializers is behind it, and those came together with `clusterId`.
   const isStandIn = typeof producer._getInternalClient !== 'function'
@@ -33,64 +34,27 @@ function partitioned(producer, partitioner, options) {
     native.refuseArgument('producer', ITSELF, producer)
   }
   const inner = () => producer._getInternalClient?.()
-  const { placementOf, clientLimits, checkConfig } = openPlacements(CLIENT, partitioner, options)
-  const limits = () => clientLimits(inner())
-  const counts = new PartitionCounts(request, limits)
-  const held = new HeldRecords((topic, isWanted) => counts.fetch(topic, isWanted), limits)
-  const admin = new ConfluentAdmin(producer)
-  let received = 0
-  let serializes = false
-  // The error of a held record of this transaction. librdkafka has never seen that record.
-  let lostInTransaction
+  const placements = openPlacements(CLIENT, partitioner, options)
+  claimProducer(producer, CLIENT.name)
+  const router = new ConfluentRouter(producer, placements)
+  const produceRecord = (record, partition) => produce(inner(), record, partition)
+  const receive = (record) => router.route(record, produceRecord)
 
   function connect(...given) {
-    // The client makes its inner client after a few awaits, and asks for a token in a later turn of
-    // the event loop. This runs between the two.
-    queueMicrotask(() => process.nextTick(() => admin.followTokens()))
+    afterClientCreation(() => router.admin.followTokens())
     return producer.connect(...given)
-  }
-
-  async function request(topic, timeout) {
-    admin.followTokens()
-    const count = isStandIn ? 0 : await requestCount(inner(), topic, timeout)
-    return count > 0 ? count : admin.requestCount(topic, timeout)
-  }
-
-  const needsCount = (topic, { partition, key }) => placementOf(topic).needsCount(partition, key)
-  const partitionOf = (topic, record) =>
-    needsCount(topic, record)
-      ? placementOf(topic).partition(topic, record.key, counts.known(topic))
-      : record.partition
-  const mustWait = (topic, needs) => held.has(topic) || (needs && counts.known(topic) === undefined)
-
-  function hold(topic, record, reject) {
-    const fail = (error) => {
-      if (producer.isActive?.()) lostInTransaction ??= error
-      reject(error)
-    }
-    held.add(topic, { ...record, fail })
-  }
-
-  function receive(record) {
-    received += 1
-    const { topic, value, opaque } = record
-    const needs = needsCount(topic, record)
-    if (!mustWait(topic, needs)) return produce(inner(), record, partitionOf(topic, record))
-    const kept = snapshot(record)
-    const handOver = () => produce(inner(), kept, partitionOf(topic, kept))
-    hold(topic, { bytes: value?.length ?? 0, needsCount: needs, handOver }, opaque.reject)
   }
 
   function sendToStandIn(options) {
     const { topic, messages } = options
-    const toPlace = messages.filter((message) => needsCount(topic, message))
+    const toPlace = messages.filter((message) => router.needsCount(topic, message))
     return new Promise((resolve, reject) => {
       const handOver = () => {
-        for (const message of toPlace) message.partition = partitionOf(topic, message)
+        for (const message of toPlace) message.partition = router.choosePartition(topic, message)
         resolve(producer.send(options))
       }
-      if (!mustWait(topic, toPlace.length > 0)) handOver()
-      else hold(topic, { bytes: 0, needsCount: toPlace.length > 0, handOver }, reject)
+      if (!router.mustWait(topic, toPlace.length > 0)) handOver()
+      else router.hold(topic, { bytes: 0, needsCount: toPlace.length > 0, handOver, fail: reject })
     })
   }
 
@@ -98,21 +62,16 @@ function partitioned(producer, partitioner, options) {
     const client = inner()
     // Without an inner client the producer is not connected, and says so.
     if (!client) return producer.send(options)
-    checkConfig(client.globalConfig)
-    const placement = placementOf(options.topic)
-    if (placement.isSetIn(client.globalConfig)) return producer.send(options)
+    placements.checkConfig(client.globalConfig)
+    if (placements.placementOf(options.topic).isSetIn(client.globalConfig)) return producer.send(options)
     divert(client)
+    router.checkNullKeys(options.topic, options.messages)
     for (const message of options.messages) {
-      // No serializer changes a null key. If it is refused, nothing of the call is sent.
-      if ((message.key ?? null) === null && needsCount(options.topic, message)) placement.checkNullKey()
       // The client replaces null and a missing partition. Its inner client would use its default.
       const given = 'partition' in message && message.partition !== null ? message.partition : -1
       message.partition = new Diversion(given, receive)
     }
-    const expected = received + options.messages.length
-    const sent = producer.send(options)
-    serializes ||= received < expected
-    return sent
+    return router.trackSend(options.messages.length, () => producer.send(options))
   }
 
   async function send(options) {
@@ -122,7 +81,7 @@ function partitioned(producer, partitioner, options) {
     try {
       return await (isStandIn ? sendToStandIn(copy) : sendToClient(copy))
     } catch (error) {
-      if (error.code === CODES.UNKNOWN_PARTITION) counts.refresh(topic)
+      router.counts.refreshIfStale(topic, error.code)
       throw error
     }
   }
@@ -138,34 +97,18 @@ function partitioned(producer, partitioner, options) {
   }
 
   async function afterSends(name, given) {
-    // The client awaits each serializer, so records of earlier calls may not have arrived here yet.
-    if (serializes) await new Promise(setImmediate)
-    if (!held.isEmpty) {
-      await held.emptied(name === 'flush' ? (given[0]?.timeout ?? TIMEOUT.flush) : TIMEOUT.others)
-    }
-    if (name === 'abort' || name === 'disconnect') held.purge()
-    if (!held.isEmpty && name !== 'sendOffsets') {
-      throw clientError(CODES.TIMED_OUT, 'Local: Timed out', { retriable: true })
-    }
-    if (name === 'commit' && lostInTransaction) {
-      const message = `a record of this transaction failed (${lostInTransaction.message}): call abort()`
-      throw clientError(CODES.INCONSISTENT, message, { abortable: true, cause: lostInTransaction })
-    }
-    if (name === 'disconnect' && inner()?.isConnected()) counts.stop()
-    const call = producer[name](...given)
-    const done = await (name === 'flush' || name === 'disconnect' ? admin.during(call) : call)
-    if (name === 'abort' || name === 'transaction') lostInTransaction = undefined
+    const done = await router.runAfterHeldRecords(name, given[0]?.timeout, () => producer[name](...given))
     return done === producer ? wrapped : done
   }
 
   function setSaslCredentials(credentials) {
     producer.setSaslCredentials(credentials)
-    admin.setSaslCredentials(credentials)
+    router.admin.setSaslCredentials(credentials)
   }
 
   const methods = { ...bindMethods(producer), send, sendBatch, setSaslCredentials }
   if (!isStandIn) methods.connect = connect
-  for (const name of AFTER_SENDS) {
+  for (const name of Object.keys(ORDERED_METHODS)) {
     if (typeof producer[name] === 'function') methods[name] = (...given) => afterSends(name, given)
   }
   const wrapped = createWrapper(producer, methods)
@@ -180,4 +123,4 @@ const copied = (message) => ({
   headers: message.headers,
 })
 
-module.exports = { partitioned }
+module.exports = { partitioned, setPartitioner }

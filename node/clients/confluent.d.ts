@@ -12,18 +12,18 @@ export interface Producer {
 }
 
 /**
- * Wraps a producer so that only the listed topics get another partitioner. The records of all other
- * topics are passed through, so the client places them as its configuration says.
+ * Sets the partitioner of only the listed topics, and returns the same producer. The client places
+ * the records of all other topics as its configuration says.
  *
  * The listed topics work as in the overload with a name.
  */
-export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P
+export function setPartitioner<P extends Producer>(producer: P, options: TopicsOptions): P
 /**
- * Wraps a producer so that it uses `partitioner`: a name such as `java`, `kafkajs` or `sarama:hash`.
- * Use the result instead of the producer, before or after it is connected. Only the partitions
- * change.
+ * Makes a producer use `partitioner`, and returns that same producer.
+ * The partitioner is a name such as `java`, `kafkajs` or `sarama:hash`. Call this once, before,
+ * during or after `connect`. Only the partitions change.
  *
- * Each message is copied and gets the partition for the key bytes that are sent. A message with its
+ * Each message gets the partition for the key bytes that are sent. A message with its
  * own partition keeps it. By default, librdkafka chooses the partition of an unassigned message
  * without a key, and an unassigned message with a key goes to a random partition; `unassigned`
  * changes this.
@@ -36,14 +36,45 @@ export function partitioned<P extends Producer, T = never>(producer: P, options:
  * rejects.
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
- * @throws TypeError `key_type` for another producer or other options
+ * @throws TypeError `key_type` for another producer, a test double or other options
+ * @throws TypeError `input` if `setPartitioner` or `partitioned` was already called for the producer
  * @example
  * import { KafkaJS } from '@confluentinc/kafka-javascript'
  * const kafka = new KafkaJS.Kafka({ 'bootstrap.servers': 'localhost:9092' })
- * const producer = partitioned(kafka.producer(), 'sarama:hash')
+ * const producer = setPartitioner(kafka.producer(), 'sarama:hash')
  * await producer.connect()
  * await producer.send({ topic: 'orders', messages: [{ key: 'user-3', value: 'paid' }] })
  */
+export function setPartitioner<P extends Producer>(
+  producer: P,
+  partitioner: string,
+  options?: RefreshingOptions,
+): P
+/** This overload accepts `topics` of an `interface` type. */
+export function setPartitioner<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P
+/** This overload accepts `topics` of an `interface` type. */
+export function setPartitioner<P extends Producer, T = never>(
+  producer: P,
+  partitioner: string,
+  options?: RefreshingOptions<T>,
+): P
+
+/** Wraps a producer so that only the listed topics get another partitioner. Prefer {@link setPartitioner}. */
+export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P
+/**
+ * Wraps a producer so that it uses `partitioner`. Send only with the result.
+ *
+ * Prefer {@link setPartitioner}, which takes the same arguments. A record that reaches the producer
+ * without passing through this wrapper gets the client's own partition.
+ */
+export function partitioned<P extends Producer>(
+  producer: P,
+  partitioner: string,
+  options?: RefreshingOptions,
+): P
+/** This overload accepts `topics` of an `interface` type. */
+export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P
+/** This overload accepts `topics` of an `interface` type. */
 export function partitioned<P extends Producer, T = never>(
   producer: P,
   partitioner: string,

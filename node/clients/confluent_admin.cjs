@@ -1,7 +1,7 @@
 // @ts-check
 'use strict'
 
-// Manages the admin client that `confluent.cjs` uses next to a KafkaJS-style producer of
+// Manages the admin client that `confluent_router.cjs` uses next to a KafkaJS-style producer of
 // @confluentinc/kafka-javascript. The producer's own metadata request cannot distinguish a topic
 // that it is not authorized to see from one that does not exist. An admin client can.
 //

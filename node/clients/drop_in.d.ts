@@ -10,7 +10,8 @@ export type Unassigned = 'client' | 'round_robin' | 'sticky' | 'error'
 
 /**
  * The name of a partitioner for each topic. `T` admits a value of an `interface` type, which
- * TypeScript does not accept as a `Record`.
+ * TypeScript does not accept as a `Record`. Each drop-in has its overloads without `T` first, so
+ * that TypeScript can infer the result of a generic getter, such as `config.get('options')`.
  */
 export type Topics<T> =
   | Readonly<Record<string, string>>
@@ -21,7 +22,7 @@ export interface Options<T = never> {
   /**
    * The partitioners of single topics, by exact topic name, such as `{ orders: 'librdkafka' }`. All
    * other topics use the partitioner that is named before the options. So that their keys do not
-   * move, call `partitioned` without that name, and give any other hook the client's own partitioner.
+   * move, call `setPartitioner` without that name, and give any other hook the client's own partitioner.
    *
    * A key that cannot be a topic's name, such as a pattern, throws a `RangeError` with the code `input`.
    */
@@ -44,7 +45,7 @@ export interface RefreshingOptions<T = never> extends Options<T> {
   refreshInterval?: number | undefined
 }
 
-/** The options of a wrapper that changes only the listed topics. */
+/** The options that change only the listed topics. */
 export interface TopicsOptions<T = never> extends RefreshingOptions<T> {
   /** The partitioner of each topic to change, by exact topic name, such as `{ orders: 'java' }`. */
   topics: Topics<T>

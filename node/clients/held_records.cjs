@@ -1,7 +1,7 @@
 // @ts-check
 'use strict'
 
-// Queues the records that `confluent.cjs` cannot pass to the producer yet, because it is still
+// Queues the records that `confluent_router.cjs` cannot pass to the producer yet, because it is
 // fetching the first partition count of their topic. The records of a topic keep their order, and
 // the queues have the same time and size limits as librdkafka's own queue.
 

@@ -41,6 +41,8 @@ export interface Partitioner {
  * const partitionMetadata = [0, 1, 2, 3, 4, 5].map((partitionId) => ({ partitionId, leader: 1 }))
  * create()({ topic: 'orders', partitionMetadata, message: { key: 'user-3' } }) // 5
  */
+export function createPartitioner(partitioner: string, options?: Options): Partitioner
+/** This overload accepts `topics` of an `interface` type. */
 export function createPartitioner<T = never>(partitioner: string, options?: Options<T>): Partitioner
 /** @deprecated Name the partitioner. Without a name it is `java`. */
 export function createPartitioner(partitioner?: string, options?: Options): Partitioner

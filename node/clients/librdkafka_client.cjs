@@ -2,8 +2,7 @@
 'use strict'
 
 // Reads the settings and the topic metadata of a producer that is built on librdkafka: the
-// `Producer` class of node-rdkafka, or the same class in @confluentinc/kafka-javascript. The
-// producer wrappers in `node-rdkafka.cjs` and `confluent.cjs` share this file.
+// `Producer` class of node-rdkafka, or the same class in @confluentinc/kafka-javascript.
 
 /**
  * @typedef {Record<string, unknown>} Config
@@ -36,6 +35,7 @@
 
 /** librdkafka's error codes. Positive codes come from a broker, and negative ones are local. */
 const CODES = {
+  NO_ERROR: 0,
   UNKNOWN_TOPIC: 3,
   LEADER_NOT_AVAILABLE: 5,
   INCONSISTENT: -149,

@@ -8,8 +8,8 @@ const { limitsOf, partitionerIn } = require('./librdkafka_client.cjs')
 const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
-// The placement of a topic that the wrapper leaves to the client.
-const UNCHANGED = { isSetIn: () => true, needsCount: () => false }
+// The placement of a topic that is left to the client. It never has to choose a partition.
+const UNCHANGED = /** @type {LibrdkafkaPlacement} */ ({ isSetIn: () => true, needsCount: () => false })
 
 // Throws unless the producer has all of the methods. `wanted` describes the right producer.
 function checkProducer(producer, wanted, methods) {
@@ -48,7 +48,7 @@ function openPlacements(description, nameOrOptions, optionsAfterName) {
   function checkConfig(config) {
     if (!mustCheckConfig || !config) return
     mustCheckConfig = false
-    warnIfUnlistedTopicsMove(nameOrOptions, partitionerIn(config))
+    warnIfUnlistedTopicsMove(description.name, nameOrOptions, partitionerIn(config))
   }
 
   const placementOf = createTopicLookup(dropIns, (dropIn) =>
@@ -58,13 +58,13 @@ function openPlacements(description, nameOrOptions, optionsAfterName) {
 }
 
 // The call is valid, so this is no DeprecationWarning, which --throw-deprecation would throw.
-function warnIfUnlistedTopicsMove(name, configured) {
+function warnIfUnlistedTopicsMove(functionName, name, configured) {
   const [, , , , , setting] = native.openDropIn(name, undefined, false)
   if (setting === configured) return
   const message =
     `copartition uses '${name}' for the topics that are not listed in topics, but the producer's ` +
     `own partitioner is ${configured}, so their records can go to other partitions. ` +
-    'To change only the listed topics, write partitioned(producer, { topics }). ' +
+    `To change only the listed topics, write ${functionName}(producer, { topics }). ` +
     'If this code has already sent records to the other topics, that edit moves their keys back.'
   process.emitWarning(message, { code: 'partitioner_mismatch' })
 }

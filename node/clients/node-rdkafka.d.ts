@@ -27,19 +27,19 @@ export interface Counting {
 }
 
 /**
- * Wraps a producer so that only the listed topics get another partitioner. The records of all other
- * topics are passed through, so the client places them as its configuration says.
+ * Sets the partitioner of only the listed topics, and returns the same producer. The client places
+ * the records of all other topics as its configuration says.
  *
  * The listed topics work as in the overload with a name. Only they need `fetchPartitionCount`.
  */
-export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P & Counting
+export function setPartitioner<P extends Producer>(producer: P, options: TopicsOptions): P & Counting
 /**
- * Wraps a `Producer` or a `HighLevelProducer` so that it uses `partitioner`: a name such as `java`,
- * `kafkajs` or `sarama:hash`. Use the result instead of the producer, also in
- * listeners, where `this` is the original producer. Only the partitions change.
+ * Makes a `Producer` or a `HighLevelProducer` use `partitioner`, and returns that same producer.
+ * The partitioner is a name such as `java`, `kafkajs` or `sarama:hash`. Call this once, before,
+ * during or after `connect`. Only the partitions change.
  *
  * If a record has no partition (`null`, `undefined` or below 0), `produce` chooses it from the key
- * bytes that are sent, after a `HighLevelProducer` has serialized the key. By default, librdkafka
+ * bytes that are sent, after any serializer, subclass or decorator. By default, librdkafka
  * chooses the partition of an unassigned record without a key, and an unassigned record with a key
  * goes to a random partition; `unassigned` changes this.
  *
@@ -50,17 +50,48 @@ export function partitioned<P extends Producer, T = never>(producer: P, options:
  * `commitTransaction` fails unless a later record to that topic was accepted.
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
- * @throws TypeError `key_type` for another producer or other options
+ * @throws TypeError `key_type` for another producer, a test double or other options
+ * @throws TypeError `input` if `setPartitioner` or `partitioned` was already called for the producer
  * @example
  * import rdkafka from 'node-rdkafka'
  * const settings = { 'bootstrap.servers': 'localhost:9092' }
- * const producer = partitioned(new rdkafka.Producer(settings), 'java')
+ * const producer = setPartitioner(new rdkafka.Producer(settings), 'java')
  * producer.connect()
  * producer.on('ready', async () => {
  *   await producer.fetchPartitionCount('orders')
  *   producer.produce('orders', null, Buffer.from('paid'), 'user-3')
  * })
  */
+export function setPartitioner<P extends Producer>(
+  producer: P,
+  partitioner: string,
+  options?: RefreshingOptions,
+): P & Counting
+/** This overload accepts `topics` of an `interface` type. */
+export function setPartitioner<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P & Counting
+/** This overload accepts `topics` of an `interface` type. */
+export function setPartitioner<P extends Producer, T = never>(
+  producer: P,
+  partitioner: string,
+  options?: RefreshingOptions<T>,
+): P & Counting
+
+/** Wraps a producer so that only the listed topics get another partitioner. Prefer {@link setPartitioner}. */
+export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P & Counting
+/**
+ * Wraps a producer so that it uses `partitioner`. Send only with the result.
+ *
+ * Prefer {@link setPartitioner}, which takes the same arguments. A record that reaches the producer
+ * without passing through this wrapper gets the client's own partition.
+ */
+export function partitioned<P extends Producer>(
+  producer: P,
+  partitioner: string,
+  options?: RefreshingOptions,
+): P & Counting
+/** This overload accepts `topics` of an `interface` type. */
+export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P & Counting
+/** This overload accepts `topics` of an `interface` type. */
 export function partitioned<P extends Producer, T = never>(
   producer: P,
   partitioner: string,

@@ -30,9 +30,11 @@ const { defaultPartitioner, withUnassigned } = require('../runtime/deprecated.cj
 
 /**
  * @typedef {object} Client Describes the drop-in for one Kafka client.
- * @property {(name: string) => string} formatCall Returns the code that creates the drop-in.
+ * @property {string} [name] The function's name, if it takes a producer as its first argument.
+ * @property {(name: string) => string} [formatCall] Returns the code that creates the drop-in, for
+ *   the warning about a missing partitioner name. Without this function, that is an error.
  * @property {string} defaultName The name of the client's default partitioner, for messages.
- * @property {boolean} fetchesCounts Whether the drop-in wraps a producer and fetches partition
+ * @property {boolean} fetchesCounts Whether the drop-in takes a producer and fetches partition
  *   counts itself. It then accepts the option `refreshInterval`, and `topics` without a name.
  */
 
@@ -55,7 +57,7 @@ function openDropIns(client, partitioner, options) {
   if (hasOptionsFirst || (partitioner === undefined && topics !== undefined)) {
     const message = client.fetchesCounts
       ? 'to change only the listed topics, pass all options as the second argument: ' +
-        "partitioned(producer, { topics: { orders: 'java' } })"
+        `${client.name}(producer, { topics: { orders: 'java' } })`
       : 'with topics, the first argument must name the partitioner of all other topics: ' +
         `the client's default is ${client.defaultName}`
     throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })

@@ -1,8 +1,8 @@
 // @ts-check
 'use strict'
 
-// Caches the partition count of each topic that a producer writes to. The producer wrappers in
-// `confluent.cjs` and `node-rdkafka.cjs` need the count to choose a record's partition. Counts are
+// Caches the partition count of each topic that a producer writes to. `confluent_router.cjs` and
+// `rdkafka_router.cjs` need the count to choose a record's partition. Counts are
 // refreshed in the background, even while the producer is idle.
 //
 // A topic that was just created can look missing until all brokers have learned about it. The
@@ -125,6 +125,16 @@ class PartitionCounts {
     const isPending = this.#getOrCreateEntry(topic).pendingRequest !== undefined
     // No caller waits for the result, so an error is dropped.
     if (!isPending) this.#enqueueRequest(topic).catch(() => {})
+  }
+
+  /**
+   * Refreshes a topic's count if a record's error says that its partition does not exist.
+   *
+   * @param {string} topic
+   * @param {unknown} errorCode
+   */
+  refreshIfStale(topic, errorCode) {
+    if (errorCode === CODES.UNKNOWN_PARTITION) this.refresh(topic)
   }
 
   /** Stops sending requests. Call this before the client disconnects. */

@@ -39,6 +39,8 @@ export type Partitioner = (
  * @example
  * partitioner('java')({ topic: 'orders' }, Buffer.from('user-3'), {}) % 6 // 5
  */
+export function partitioner(partitioner: string, options?: Options): Partitioner
+/** This overload accepts `topics` of an `interface` type. */
 export function partitioner<T = never>(partitioner: string, options?: Options<T>): Partitioner
 /** @deprecated Name the partitioner. Without a name it is `java`. */
 export function partitioner(partitioner?: string, options?: Options): Partitioner

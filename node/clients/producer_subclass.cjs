@@ -20,6 +20,13 @@ const { createWrapper, listMethods } = require('./producer_wrapper.cjs')
  */
 const PRIVATE_ACCESS = /\.#[\p{L}_$]|\b__(classPrivateField|private)(Get|Set|Method|Wrapper)\b/u
 
+/** Accepts the source `(key) => {}`, and rejects `publish(key) {}`. */
+const ARROW_FUNCTION = /^(async\s*)?(\(|[\w$]+\s*=>)/
+/** Matches what TypeScript and esbuild compile `this.#sent` to. */
+const COMPILED_PRIVATE_READ = /\b__\w+Get\)?\(this,[^()]*\)/g
+/** Accepts `this.#send(key)`, `this.#queue.push(key)` and `send(this)`, and rejects `this.#sent`. */
+const MAY_SEND = /\.produce\b|\bthis[\w$#.?\s]*\(|\bthis\b(?!\s*\.)/
+
 /** @type {WeakMap<Producer, Producer>} The wrapper to which each producer is redirected. */
 const wrappers = new WeakMap()
 /** @type {WeakMap<Function, Function | undefined>} The method that each redirection replaced. */
@@ -34,7 +41,7 @@ const originals = new WeakMap()
 function wrapSubclass(producer, methods) {
   const adapted = { ...methods }
   for (const [name, method] of listMethods(producer)) {
-    if (Object.hasOwn(adapted, name) || !PRIVATE_ACCESS.test(String(method))) continue
+    if (Object.hasOwn(adapted, name) || !needsAdapter(method)) continue
     const callOriginal = forwardTo(producer, name)
     adapted[name] = (/** @type {unknown[]} */ ...args) => {
       if (wrappers.get(producer) !== wrapper) redirect(producer, wrapper, Reflect.ownKeys(adapted))
@@ -44,6 +51,19 @@ function wrapSubclass(producer, methods) {
   }
   const wrapper = createWrapper(producer, adapted)
   return wrapper
+}
+
+/**
+ * Returns whether a method must run on the redirected producer. An arrow function can always access
+ * its private members, so it needs the redirection only to send.
+ *
+ * @param {Function} method
+ */
+function needsAdapter(method) {
+  const source = String(method)
+  if (!PRIVATE_ACCESS.test(source)) return false
+  if (!ARROW_FUNCTION.test(source)) return true
+  return MAY_SEND.test(source.replace(COMPILED_PRIVATE_READ, 'this.#field'))
 }
 
 /**
@@ -88,15 +108,16 @@ function originalMethod(producer, name) {
  *
  * @param {Producer} producer
  * @param {string | symbol} name
+ * @param {() => Function} findReplacement Returns what to call after the method has changed.
  */
-function forwardTo(producer, name) {
+function forwardTo(producer, name, findReplacement = () => originalMethod(producer, name)) {
   const initial = originalMethod(producer, name)
   let isRunning = false
   return (/** @type {unknown[]} */ ...args) => {
     if (isRunning || producer[name] === initial) return initial.apply(producer, args)
     isRunning = true
     try {
-      return originalMethod(producer, name).apply(producer, args)
+      return findReplacement().apply(producer, args)
     } finally {
       isRunning = false
     }

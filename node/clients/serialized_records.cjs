@@ -1,7 +1,7 @@
 // @ts-check
 'use strict'
 
-// Lets `confluent.cjs` intercept a record after its key has been serialized.
+// Lets `partitioned` in `confluent.cjs` intercept a record after its key has been serialized.
 //
 // The KafkaJS-style producer of @confluentinc/kafka-javascript serializes a message, and then calls
 // `produce` on its internal client. Only that call has the key bytes that go on the wire, which the
@@ -18,7 +18,7 @@
  * @property {Buffer | null} value
  * @property {unknown} key
  * @property {number} timestamp
- * @property {{ reject(error: unknown): void }} opaque Settles the promise of the user's `send`.
+ * @property {{ reject: (error: unknown) => void }} opaque Settles the promise of the user's `send`.
  * @property {Record<string, unknown>[] | undefined} headers
  */
 

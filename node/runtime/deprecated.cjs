@@ -60,10 +60,17 @@ const warnedClients = new Set()
 
 /**
  * Returns the partitioner of a drop-in that was given no name, and warns once for each client.
+ * Throws for a drop-in without `formatCall`, which has always required a name or `topics`.
  *
- * @param {{ formatCall(name: string): string, defaultName: string }} client
+ * @param {{ formatCall?(name: string): string, defaultName: string }} client
  */
 function defaultPartitioner(client) {
+  if (!client.formatCall) {
+    const message =
+      "a partitioner is required: pass { topics: { orders: 'java' } } to change only the listed " +
+      "topics, or a name such as 'java' to change all of them"
+    throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
+  }
   if (!warnedClients.has(client)) {
     warnedClients.add(client)
     const message =

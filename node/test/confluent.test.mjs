@@ -1,14 +1,23 @@
-// The wrapper for @confluentinc/kafka-javascript, around an object with only the producer's public
-// methods, which records what it is given. `librdkafka_clients.mjs` has the real ones.
+// Both functions for @confluentinc/kafka-javascript, on a producer that records what it is given.
+// `librdkafka_clients.mjs` has the real ones.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import { callbackify, promisify } from 'node:util'
 import { partition } from 'copartition'
-import { partitioned } from 'copartition/confluent'
+import dropIn, { partitioned } from 'copartition/confluent'
+import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
 import { until } from './until.mjs'
 
+const testBoth = forBothFunctions(dropIn)
 const topic = 'orders'
+const INTERNAL_NAMES = {
+  transaction: 'beginTransaction',
+  sendOffsets: 'sendOffsetsToTransaction',
+  commit: 'commitTransaction',
+  abort: 'abortTransaction',
+}
 
 test('each record gets its partition, and messages and options are as they were', async () => {
   for (const rule of ['java', 'librdkafka', 'sarama:hash', 'kafkajs@1']) {
@@ -25,9 +34,9 @@ test('each record gets its partition, and messages and options are as they were'
   }
 })
 
-test('a batch and what is only like an array are placed, too', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('a batch and what is only like an array are placed, too', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   const message = { key: 'user-3', value: 'v' }
   await producer.send({ topic, messages: { length: 1, 0: message } })
   await producer.sendBatch({ topicMessages: [{ topic, messages: [message, message] }], more: 1 })
@@ -45,9 +54,9 @@ test('an admin client that could not connect is not the last', async () => {
   assert.deepEqual(own.partitions(), [5])
 })
 
-test('a partition that is named is kept, and no count is asked for', async () => {
-  const own = new Recording(6)
-  await partitioned(own, 'java').send({
+testBoth('a partition that is named is kept, and no count is asked for', async (install) => {
+  const own = createProducer(install, 6)
+  await install(own, 'java').send({
     topic,
     messages: [
       { key: 'user-3', value: 'v', partition: 0 },
@@ -58,9 +67,9 @@ test('a partition that is named is kept, and no count is asked for', async () =>
   assert.equal(own.asked, 0)
 })
 
-test('a record without a key is left to the client, and an unassigned key is drawn', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'librdkafka')
+testBoth('a record without a key is left to the client, and an unassigned key is drawn', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'librdkafka')
   // The client makes no key of an empty buffer, and an empty key of an empty string.
   const keyless = [{ value: 'v' }, { key: null, value: 'v' }, { key: Buffer.alloc(0), value: 'v' }]
   await producer.send({ topic, messages: keyless })
@@ -76,9 +85,9 @@ test('a record without a key is left to the client, and an unassigned key is dra
   )
 })
 
-test('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   const buffer = Buffer.from('abc')
   const parts = [buffer.subarray(0, 0), new Uint16Array(buffer.buffer, 0, 0)]
   const wholes = [Buffer.alloc(0), Buffer.from(''), Buffer.allocUnsafe(0), Buffer.concat([])]
@@ -88,17 +97,17 @@ test('an empty part of a buffer is sent as an empty key, and an empty buffer as 
   assert.deepEqual(own.partitions(), [empty, empty, ...Array(5).fill(undefined)])
 })
 
-test('a record without a key is hashed where the partitioner does', async () => {
-  const own = new Recording(6)
-  await partitioned(own, 'librdkafka:murmur2').send({ topic, messages: [{ value: 'v' }] })
+testBoth('a record without a key is hashed where the partitioner does', async (install) => {
+  const own = createProducer(install, 6)
+  await install(own, 'librdkafka:murmur2').send({ topic, messages: [{ value: 'v' }] })
   assert.deepEqual(own.partitions(), [partition(null, 6, 'librdkafka:murmur2')])
 })
 
-test('round robin, sticky and error place records without a key', async () => {
+testBoth('round robin, sticky and error place records without a key', async (install) => {
   const send = async (unassigned) => {
-    const own = new Recording(6)
+    const own = createProducer(install, 6)
     const messages = Array.from({ length: 12 }, () => ({ value: 'v' }))
-    await partitioned(own, 'java', { unassigned }).send({ topic, messages })
+    await install(own, 'java', { unassigned }).send({ topic, messages })
     return own.partitions()
   }
   const turns = await send('round_robin')
@@ -111,9 +120,9 @@ test('round robin, sticky and error place records without a key', async () => {
   await assert.rejects(send('error'), { code: 'unassigned' })
 })
 
-test('records wait for the count in the order in which they were sent', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('records wait for the count in the order in which they were sent', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   const sends = []
   const kinds = [{ key: 'user-3' }, { key: 'user-3', partition: 5 }, { partition: 5 }, {}]
   for (let at = 0; at < 50; at += 1) {
@@ -137,9 +146,9 @@ test('records wait for the count in the order in which they were sent', async ()
   assert.equal(own.asked, 1)
 })
 
-test('a record that fails does not stop later ones, and other topics do not wait', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('a record that fails does not stop later ones, and other topics do not wait', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
   const refused = producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   const behind = producer.send({ topic, messages: [{ value: 'v', partition: 1 }] })
@@ -150,9 +159,9 @@ test('a record that fails does not stop later ones, and other topics do not wait
   assert.deepEqual(own.partitions(), [2, 1])
 })
 
-test('with the count known the client has a record before send returns', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('with the count known the client has a record before send returns', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   const messages = [{ key: 'user-3', value: 'v' }]
   await producer.send({ topic, messages })
   const sends = [
@@ -163,15 +172,15 @@ test('with the count known the client has a record before send returns', async (
   await Promise.all(sends)
 })
 
-test('flush and similar methods wait until earlier records are passed on', async () => {
+testBoth('flush and similar methods wait until earlier records are passed on', async (install) => {
   for (const name of ['flush', 'commit', 'abort', 'disconnect', 'sendOffsets', 'transaction']) {
-    const own = new Recording(6)
+    const own = createProducer(install, 6)
     const log = []
-    own[name] = async (...given) => {
+    own.implement(name, async (...given) => {
       log.push(own.sent.length)
       return given
-    }
-    const producer = partitioned(own, 'java')
+    })
+    const producer = install(own, 'java')
     const sends = ['orders', 'refunds', 'orders', 'refunds', 'orders'].map((to) =>
       producer.send({ topic: to, messages: [{ key: 'user-3', value: 'v' }] }),
     )
@@ -182,10 +191,13 @@ test('flush and similar methods wait until earlier records are passed on', async
     assert.deepEqual(log, [5, 6], `${name} is called at once when nothing waits`)
     await Promise.all([more, done])
 
-    own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
-    const refused = producer.send({ topic: 'none', messages: [{ key: 'user-3', value: 'v' }] })
+    const denied = createProducer(install, 6)
+    denied.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
+    denied.implement(name, async (...given) => given)
+    const other = install(denied, 'java')
+    const refused = other.send({ topic: 'none', messages: [{ key: 'user-3', value: 'v' }] })
     refused.catch(() => {})
-    assert.deepEqual(await producer[name](), [])
+    assert.deepEqual(await other[name](), [])
     await assert.rejects(refused, { code: 29 })
   }
 })
@@ -211,11 +223,11 @@ test('a message may be of a class, as far as the client reads its fields', async
   assert.deepEqual([key, value, headers, partition], ['user-3', 'paid', { a: 'b' }, 5])
 })
 
-test('the count is asked for again after the interval, the old one serves meanwhile', async (t) => {
+testBoth('the count is asked for again after the interval, the old one serves meanwhile', async (install, t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java', { refreshInterval: 1_000 })
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java', { refreshInterval: 1_000 })
   const send = () => producer.send({ topic, messages: [{ key: 'user-2', value: 'v' }] })
   await send()
   own.count = 8
@@ -239,9 +251,9 @@ test('the count is asked for again after the interval, the old one serves meanwh
   assert.equal(own.asked, 3)
 })
 
-test('an unknown partition is reason to ask for the count again', async () => {
-  const own = new Recording(8)
-  const producer = partitioned(own, 'java')
+testBoth('an unknown partition is reason to ask for the count again', async (install) => {
+  const own = createProducer(install, 8)
+  const producer = install(own, 'java')
   const send = () => producer.send({ topic, messages: [{ key: 'user-2', value: 'v' }] })
   await send()
   own.count = 6
@@ -253,9 +265,9 @@ test('an unknown partition is reason to ask for the count again', async () => {
   assert.equal(own.partitions().at(-1), partition('user-2', 6))
 })
 
-test('without a count the reason is the client’s own, and the next record asks again', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('without a count the reason is the client’s own, and the next record asks again', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   const send = () => producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
   await assert.rejects(send(), { code: 29 })
@@ -264,11 +276,11 @@ test('without a count the reason is the client’s own, and the next record asks
   assert.deepEqual(own.partitions(), [5])
 })
 
-test('a topic that its first record creates is waited for, and so are brokers', async () => {
+testBoth('a topic that its first record creates is waited for, and so are brokers', async (install) => {
   for (const code of [3, 5, -185, -195]) {
-    const own = new Recording(6)
+    const own = createProducer(install, 6)
     own.fails = Object.assign(new Error('not yet'), { code })
-    const sent = partitioned(own, 'java').send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
+    const sent = install(own, 'java').send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
     await until(() => own.answered > 0)
     own.fails = undefined
     await sent
@@ -276,11 +288,11 @@ test('a topic that its first record creates is waited for, and so are brokers', 
   }
 })
 
-test('another error does not use up the time for which a topic is waited for', async (t) => {
+testBoth('another error does not use up the time for which a topic is waited for', async (install, t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   const send = () => producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
   await assert.rejects(send(), { code: 29 })
@@ -293,9 +305,9 @@ test('another error does not use up the time for which a topic is waited for', a
   assert.deepEqual(own.partitions(), [5])
 })
 
-test('the client’s own errors are not changed', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('the client’s own errors are not changed', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   for (const given of [null, undefined, {}, { topic }]) {
     await assert.rejects(producer.send(given), { message: 'refused by the client' })
     await assert.rejects(producer.sendBatch(given), { message: 'refused by the client' })
@@ -305,11 +317,11 @@ test('the client’s own errors are not changed', async () => {
   assert.deepEqual(await producer.sendBatch({ topicMessages: [] }), [])
 })
 
-test('everything else is the producer’s own', async () => {
-  const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+testBoth('everything else is the producer’s own', async (install) => {
+  const own = createProducer(install, 6)
+  const producer = install(own, 'java')
   assert.ok(producer instanceof Recording)
-  assert.equal(producer.constructor, Recording)
+  assert.equal(producer.constructor, Object.getPrototypeOf(own).constructor)
   assert.equal(producer.isActive(), false)
   assert.equal(producer.name, 'own')
   const transaction = await producer.transaction()
@@ -319,8 +331,8 @@ test('everything else is the producer’s own', async () => {
   assert.deepEqual(own.partitions(), [5])
 })
 
-test('invalid arguments are refused at once', () => {
-  const own = new Recording(6)
+testBoth('invalid arguments are refused at once', (install) => {
+  const own = createProducer(install, 6)
   for (const [arguments_, code, message] of [
     [[own, 'jav'], 'unknown_partitioner', /^unknown partitioner "jav"/],
     [[own, 'java', { unassigned: 'random' }], 'unknown_unassigned', /got "random"$/],
@@ -349,7 +361,7 @@ test('invalid arguments are refused at once', () => {
     [[], 'key_type', /got undefined$/],
   ]) {
     assert.throws(
-      () => partitioned(...arguments_),
+      () => install(...arguments_),
       (error) => {
         assert.equal(error.code, code)
         assert.match(error.message, message)
@@ -375,6 +387,10 @@ class Recording {
 
   partitions() {
     return this.sent.flatMap(({ messages }) => messages.map(({ partition }) => partition))
+  }
+
+  implement(name, body) {
+    this[name] = body
   }
 
   isActive() {
@@ -411,5 +427,51 @@ class Recording {
         return [{ name, partitions: Array(count).fill({}) }]
       },
     }
+  }
+}
+
+/** `partitioned` gets a producer without an internal client, and `setPartitioner` needs one. */
+function createProducer(install, count) {
+  return install === partitioned ? new Recording(count) : new RecordingWithClient(count)
+}
+
+/** A producer that keeps each record as its native client gets it, with -1 as no partition. */
+class RecordingWithClient extends Recording {
+  #client = new ProducerDouble((topic, given, value, key, timestamp, opaque) => {
+    if (this.rejects) return this.rejects.code
+    this.sent.push({ topic, messages: [{ key, value, partition: given === -1 ? undefined : given }] })
+    opaque.resolve()
+  })
+
+  constructor(count) {
+    super(count)
+    this.#client.globalConfig = { partitioner: 'fnv1a' }
+    this.#client.getMetadata = callbackify(async ({ topic }) => ({
+      topics: await this.dependentAdmin().fetchTopicMetadata({ topics: [topic] }),
+    }))
+  }
+
+  _getInternalClient() {
+    return this.#client
+  }
+
+  /** Defines a method that runs `body` in the internal client, as the real producer's do. */
+  implement(name, body) {
+    const internalName = INTERNAL_NAMES[name] ?? name
+    let given
+    this.#client[internalName] = callbackify(() => body(...given))
+    this[name] = (...args) => {
+      given = args
+      return promisify(this.#client[internalName])(5_000)
+    }
+  }
+
+  async send(options) {
+    if (!options?.messages || 'acks' in options) throw new Error('refused by the client')
+    const produce = ({ partition, value, key }) =>
+      new Promise((resolve, reject) => {
+        this.#client.produce(options.topic, partition, value, key, 0, { resolve, reject })
+      })
+    return Promise.all(Array.from(options.messages, produce))
   }
 }

@@ -1,4 +1,4 @@
-// Tests `partitioned` of copartition/confluent, which wraps a producer of
+// Tests `setPartitioner` and `partitioned` of copartition/confluent, which take a producer of
 // @confluentinc/kafka-javascript. The producer here is `MockProducer`, at the end of this file.
 // Like the real one, it has serializers and an internal client.
 // tests/interop/broker/drop_ins/situations.py tests the real producer against a broker.
@@ -6,9 +6,12 @@
 import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
 import { test } from 'node:test'
-import { partitioned } from 'copartition/confluent'
+import { promisify } from 'node:util'
+import dropIn, { partitioned } from 'copartition/confluent'
+import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
 import { until } from './until.mjs'
 
+const testBoth = forBothFunctions(dropIn)
 const TRANSPORT_ERROR = Object.assign(new Error('Local: Broker transport failure'), { code: -195 })
 const AUTHORIZATION_ERROR = Object.assign(new Error('Broker: Topic authorization failed'), {
   code: 29,
@@ -28,50 +31,56 @@ function oneMessage(topic, overrides) {
   return { topic, messages: [{ key: 'user-3', value: null, ...overrides }] }
 }
 
-test('the serialized key decides the partition, and the unwrapped producer is unaffected', async () => {
-  const mock = new MockProducer()
-  mock.serialize = async ({ id }) => Buffer.from(`user-${id}`)
-  const messages = [1, 2, 3, 4, 5, 6].map((id) => ({ key: { id }, value: null }))
-  await partitioned(mock, 'java').send({ topic: 'orders', messages })
-  await mock.send({ topic: 'orders', messages: [messages[0]] })
-  assert.deepEqual(mock.partitions(), [2, 2, 5, 1, 4, 5, undefined])
-})
+testBoth(
+  'the serialized key decides the partition, and only a wrapper leaves the producer as it was',
+  async (install) => {
+    const mock = new MockProducer()
+    mock.serialize = async ({ id }) => Buffer.from(`user-${id}`)
+    const messages = [1, 2, 3, 4, 5, 6].map((id) => ({ key: { id }, value: null }))
+    await install(mock, 'java').send({ topic: 'orders', messages })
+    await mock.send({ topic: 'orders', messages: [messages[0]] })
+    assert.deepEqual(mock.partitions(), [2, 2, 5, 1, 4, 5, install === partitioned ? -1 : 2])
+  },
+)
 
 test('a facade that hides a producer with serializers is rejected', () => {
   const facade = { send() {}, sendBatch() {}, dependentAdmin: () => ({ clusterId() {} }) }
   assert.throws(() => partitioned(facade, 'java'), { code: 'key_type', message: /serialized keys/ })
 })
 
-test('librdkafka chooses the partition only if it is configured with the same partitioner', async () => {
-  for (const [config, name, unassigned, expectedRequests] of [
-    [{ partitioner: 'murmur2_random' }, 'java', 'client', 0],
-    [{}, 'librdkafka', 'client', 0],
-    [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'client', 0],
-    [{ 'topic.partitioner': 'murmur2_random' }, 'librdkafka', 'client', 1],
-    [{ partitioner: 'murmur2_random', 'topic.partitioner': 'fnv1a' }, 'java', 'client', 1],
-    [{ partitioner: 'murmur2_random' }, 'java', 'sticky', 1],
-    [{ partitioner: 'murmur2_random' }, 'kafkajs@1', 'client', 1],
-  ]) {
-    const mock = new MockProducer(config)
-    await partitioned(mock, name, { unassigned }).send(oneMessage('orders'))
-    const isLeftToClient = mock.partitions()[0] === undefined
-    assert.equal(mock.metadataRequests, expectedRequests)
-    assert.equal(isLeftToClient, expectedRequests === 0)
-  }
-})
+testBoth(
+  'librdkafka chooses the partition only if it is configured with the same partitioner',
+  async (install) => {
+    for (const [config, name, unassigned, expectedRequests] of [
+      [{ partitioner: 'murmur2_random' }, 'java', 'client', 0],
+      [{}, 'librdkafka', 'client', 0],
+      [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'client', 0],
+      [{ 'topic.partitioner': 'murmur2_random' }, 'librdkafka', 'client', 1],
+      [{ partitioner: 'murmur2_random', 'topic.partitioner': 'fnv1a' }, 'java', 'client', 1],
+      [{ partitioner: 'murmur2_random' }, 'java', 'sticky', 1],
+      [{ partitioner: 'murmur2_random' }, 'kafkajs@1', 'client', 1],
+    ]) {
+      const mock = new MockProducer(config)
+      await install(mock, name, { unassigned }).send(oneMessage('orders'))
+      const isLeftToClient = mock.partitions()[0] === -1
+      assert.equal(mock.metadataRequests, expectedRequests)
+      assert.equal(isLeftToClient, expectedRequests === 0)
+    }
+  },
+)
 
-test('a rejected null key fails the whole send, and no record is produced', async () => {
+testBoth('a rejected null key fails the whole send, and no record is produced', async (install) => {
   const mock = new MockProducer()
   const messages = [{ partition: 1, value: null }, { value: null }]
-  const producer = partitioned(mock, 'java', { unassigned: 'error' })
+  const producer = install(mock, 'java', { unassigned: 'error' })
   await assert.rejects(producer.send({ topic: 'orders', messages }), { code: 'unassigned' })
   assert.deepEqual(mock.partitions(), [])
 })
 
-test('a transaction with a failed record can only be aborted', async () => {
+testBoth('a transaction with a failed record can only be aborted', async (install) => {
   for (const serialize of [undefined, async (key) => key]) {
     const mock = Object.assign(new MockProducer(), { serialize })
-    const producer = await partitioned(mock, 'java').transaction()
+    const producer = await install(mock, 'java').transaction()
     const sends = Promise.allSettled([
       producer.send(oneMessage('orders')),
       producer.send(oneMessage('denied')),
@@ -86,58 +95,64 @@ test('a transaction with a failed record can only be aborted', async () => {
   }
 })
 
-test('an idle producer refreshes the partition count at its interval, until it disconnects', async (t) => {
-  t.mock.timers.enable({ apis: ['setTimeout'] })
-  t.mock.method(performance, 'now', () => 0)
-  const mock = new MockProducer({ 'topic.metadata.refresh.interval.ms': 5 })
-  const producer = partitioned(mock, 'java')
-  await producer.send(oneMessage('orders'))
-  const advanceOneInterval = () => {
-    t.mock.timers.tick(5)
-    return new Promise(setImmediate)
-  }
-  mock.partitionCount = 12
-  await advanceOneInterval()
-  await advanceOneInterval()
-  assert.equal(mock.metadataRequests, 3)
-  await producer.send(oneMessage('orders'))
-  assert.deepEqual(mock.partitions(), [5, 11])
-  await producer.disconnect()
-  const requestsAtDisconnect = mock.metadataRequests
-  await advanceOneInterval()
-  await advanceOneInterval()
-  assert.equal(mock.metadataRequests, requestsAtDisconnect)
-})
+testBoth(
+  'an idle producer refreshes the partition count at its interval, until it disconnects',
+  async (install, t) => {
+    t.mock.timers.enable({ apis: ['setTimeout'] })
+    t.mock.method(performance, 'now', () => 0)
+    const mock = new MockProducer({ 'topic.metadata.refresh.interval.ms': 5 })
+    const producer = install(mock, 'java')
+    await producer.send(oneMessage('orders'))
+    const advanceOneInterval = () => {
+      t.mock.timers.tick(5)
+      return new Promise(setImmediate)
+    }
+    mock.partitionCount = 12
+    await advanceOneInterval()
+    await advanceOneInterval()
+    assert.equal(mock.metadataRequests, 3)
+    await producer.send(oneMessage('orders'))
+    assert.deepEqual(mock.partitions(), [5, 11])
+    await producer.disconnect()
+    const requestsAtDisconnect = mock.metadataRequests
+    await advanceOneInterval()
+    await advanceOneInterval()
+    assert.equal(mock.metadataRequests, requestsAtDisconnect)
+  },
+)
 
-test('during an outage records are held as copies, in order, and flush times out', async () => {
-  const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
-  const producer = partitioned(mock, 'java')
-  const [key, value, header] = ['user-3', 'paid', 'web'].map((text) => Buffer.from(text))
-  const sends = [
-    producer.send(oneMessage('orders', { key, value, headers: [{ from: header }] })),
-    producer.send(oneMessage('orders', { partition: 1 })),
-    producer.send(oneMessage('refunds')),
-  ]
-  const sentAt = Date.now()
-  for (const reused of [key, value, header]) reused.fill(0)
-  await assert.rejects(producer.flush({ timeout: 10 }), { code: TIMED_OUT })
-  mock.metadataError = undefined
-  await Promise.all(sends)
-  const [first, second] = mock.records.filter(({ topic }) => topic === 'orders')
-  assert.equal([first.key, first.value, first.headers[0].from].join(), 'user-3,paid,web')
-  assert.deepEqual([first.partition, second.partition], [5, 1])
-  assert.ok(first.timestamp > 0 && first.timestamp <= sentAt)
-  assert.equal(mock.maxConcurrentRequests, 1)
-})
+testBoth(
+  'during an outage records are held as copies, in order, and flush times out',
+  async (install) => {
+    const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
+    const producer = install(mock, 'java')
+    const [key, value, header] = ['user-3', 'paid', 'web'].map((text) => Buffer.from(text))
+    const sends = [
+      producer.send(oneMessage('orders', { key, value, headers: [{ from: header }] })),
+      producer.send(oneMessage('orders', { partition: 1 })),
+      producer.send(oneMessage('refunds')),
+    ]
+    const sentAt = Date.now()
+    for (const reused of [key, value, header]) reused.fill(0)
+    await assert.rejects(producer.flush({ timeout: 10 }), { code: TIMED_OUT })
+    mock.metadataError = undefined
+    await Promise.all(sends)
+    const [first, second] = mock.records.filter(({ topic }) => topic === 'orders')
+    assert.equal([first.key, first.value, first.headers[0].from].join(), 'user-3,paid,web')
+    assert.deepEqual([first.partition, second.partition], [5, 1])
+    assert.ok(first.timestamp > 0 && first.timestamp <= sentAt)
+    assert.equal(mock.maxConcurrentRequests, 1)
+  },
+)
 
-test('held records obey the configured limits on count, size and time', async () => {
+testBoth('held records obey the configured limits on count, size and time', async (install) => {
   const mock = new MockProducer({
     'queue.buffering.max.messages': 2,
     'queue.buffering.max.kbytes': 1,
     'message.timeout.ms': 20,
   })
   mock.metadataError = TRANSPORT_ERROR
-  const producer = partitioned(mock, 'java')
+  const producer = install(mock, 'java')
   const send = (size) => producer.send(oneMessage('orders', { value: Buffer.alloc(size) }))
   const codes = [600, 600, 1, 1].map((size) => send(size).catch(({ code }) => code))
   assert.deepEqual(await Promise.all(codes), [MSG_TIMED_OUT, QUEUE_FULL, MSG_TIMED_OUT, QUEUE_FULL])
@@ -146,7 +161,7 @@ test('held records obey the configured limits on count, size and time', async ()
   assert.deepEqual(mock.partitions(), [5])
 })
 
-test('limits are recognized in every spelling that librdkafka accepts', async () => {
+testBoth('limits are recognized in every spelling that librdkafka accepts', async (install) => {
   for (const timeout of [
     { 'topic.message.timeout.ms': 20 },
     { 'topic.delivery.timeout.ms': '20 ms' },
@@ -155,7 +170,7 @@ test('limits are recognized in every spelling that librdkafka accepts', async ()
     // '010' is octal, so 8 records fit into the queue.
     const mock = new MockProducer({ 'queue.buffering.max.messages': '010', ...timeout })
     mock.metadataError = TRANSPORT_ERROR
-    const producer = partitioned(mock, 'java')
+    const producer = install(mock, 'java')
     const codes = Array.from({ length: 9 }, () =>
       producer.send(oneMessage('orders')).catch(({ code }) => code),
     )
@@ -163,61 +178,68 @@ test('limits are recognized in every spelling that librdkafka accepts', async ()
   }
 })
 
-test('the admin client has its own connection, which closes when the producer disconnects', async () => {
-  const config = { 'transactional.id': 'a', 'sasl.username': 'old', 'client.id': 'shop' }
-  const mock = new MockProducer(config)
-  const connected = []
-  const events = new EventEmitter()
-  class Admin {
-    constructor(settings) {
-      this.settings = settings
+testBoth(
+  'the admin client has its own connection, which closes when the producer disconnects',
+  async (install) => {
+    const config = { 'transactional.id': 'a', 'sasl.username': 'old', 'client.id': 'shop' }
+    const mock = new MockProducer(config)
+    const connected = []
+    const events = new EventEmitter()
+    class Admin {
+      constructor(settings) {
+        this.settings = settings
+      }
+      connect = async () => void connected.push(this.settings)
+      disconnect = async () => void events.emit('disconnect')
+      fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
     }
-    connect = async () => void connected.push(this.settings)
-    disconnect = async () => void events.emit('disconnect')
-    fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
-  }
-  Object.assign(mock, { dependentAdmin: () => new Admin(), setSaslCredentials() {} })
-  const producer = partitioned(mock, 'java')
-  producer.setSaslCredentials({ username: 'new', password: 'secret' })
-  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
-  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
-  const credentials = { 'sasl.username': 'new', 'sasl.password': 'secret' }
-  const silent = { log_level: 0, 'statistics.interval.ms': 0 }
-  assert.deepEqual(connected, [{ 'client.id': 'shop', ...credentials, ...silent }])
-  mock._getInternalClient().emit('disconnected')
-  // The wrapper's timer alone does not keep the process alive.
-  const keepAlive = setInterval(() => {}, 1_000)
-  await once(events, 'disconnect')
-  clearInterval(keepAlive)
-})
+    mock.dependentAdmin = () => new Admin()
+    const producer = install(mock, 'java')
+    producer.setSaslCredentials({ username: 'new', password: 'secret' })
+    await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
+    await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
+    const credentials = { 'sasl.username': 'new', 'sasl.password': 'secret' }
+    const silent = { log_level: 0, 'statistics.interval.ms': 0 }
+    assert.deepEqual(connected, [{ 'client.id': 'shop', ...credentials, ...silent }])
+    mock._getInternalClient().emit('disconnected')
+    // The wrapper's timer alone does not keep the process alive.
+    const keepAlive = setInterval(() => {}, 1_000)
+    await once(events, 'disconnect')
+    clearInterval(keepAlive)
+  },
+)
 
-test('if only the admin client gets no response, the topic counts as missing', async () => {
-  const mock = new MockProducer({ 'topic.metadata.propagation.max.ms': 0 })
-  class Admin {
-    async connect() {}
-    async disconnect() {}
-    fetchTopicMetadata = () => Promise.reject(TRANSPORT_ERROR)
-  }
-  mock.dependentAdmin = () => new Admin()
-  await assert.rejects(partitioned(mock, 'java').send(oneMessage('denied')), {
-    code: UNKNOWN_TOPIC,
-    cause: TRANSPORT_ERROR,
-  })
-})
+testBoth(
+  'if only the admin client gets no response, the topic counts as missing',
+  async (install) => {
+    const mock = new MockProducer({ 'topic.metadata.propagation.max.ms': 0 })
+    class Admin {
+      async connect() {}
+      async disconnect() {}
+      fetchTopicMetadata = () => Promise.reject(TRANSPORT_ERROR)
+    }
+    mock.dependentAdmin = () => new Admin()
+    await assert.rejects(install(mock, 'java').send(oneMessage('denied')), {
+      code: UNKNOWN_TOPIC,
+      cause: TRANSPORT_ERROR,
+    })
+  },
+)
 
-test('a dependent admin client does not connect during a flush', async (t) => {
+testBoth('a dependent admin client does not connect during a flush', async (install, t) => {
   const mock = new MockProducer()
   const admin = {
     connect: () => mock.calls.push('connect'),
     fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
   }
   mock.dependentAdmin = t.mock.fn(() => admin)
-  mock.flush = async () => {
+  mock._getInternalClient().flush = async (timeout, done) => {
     // A wrapper that did not wait for the flush would connect as soon as it has the admin client.
     await until(() => mock.dependentAdmin.mock.callCount() > 0)
     mock.calls.push('flushed')
+    done()
   }
-  const producer = partitioned(mock, 'java')
+  const producer = install(mock, 'java')
   await Promise.all([
     producer.flush(),
     assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR),
@@ -225,11 +247,11 @@ test('a dependent admin client does not connect during a flush', async (t) => {
   assert.deepEqual(mock.calls, ['flushed', 'connect'])
 })
 
-test('abort and disconnect fail the records that are still held', async (t) => {
+testBoth('abort and disconnect fail the records that are still held', async (install, t) => {
   t.mock.timers.enable({ apis: ['setTimeout'] })
   for (const name of ['abort', 'disconnect']) {
     const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
-    const producer = await partitioned(mock, 'java').transaction()
+    const producer = await install(mock, 'java').transaction()
     const pending = [
       assert.rejects(producer.send(oneMessage('orders')), { code: PURGE_QUEUE }),
       producer[name](),
@@ -262,13 +284,15 @@ class MockProducer {
 
   constructor(globalConfig = {}) {
     let runningRequests = 0
-    this.#internalClient = Object.assign(new EventEmitter(), {
-      globalConfig,
-      isConnected: () => true,
-      produce: (topic, partition, value, key, timestamp, opaque, headers) => {
+    const client = new ProducerDouble(
+      (topic, partition, value, key, timestamp, opaque, headers) => {
         this.records.push({ topic, partition, value, key, timestamp, headers })
         opaque.resolve()
       },
+    )
+    this.#internalClient = Object.assign(client, {
+      globalConfig,
+      setSaslCredentials() {},
       getMetadata: ({ topic: name }, done) => {
         this.metadataRequests += 1
         runningRequests += 1
@@ -280,9 +304,22 @@ class MockProducer {
         })
       },
     })
-    for (const name of ['flush', 'commit', 'abort', 'disconnect']) {
-      this[name] = async () => void this.calls.push(name)
+    for (const method of ['flush', 'commitTransaction', 'abortTransaction', 'disconnect']) {
+      const name = method.replace('Transaction', '')
+      this[name] = (options) => this.#call(method, options?.timeout ?? 5_000)
+      client[method] = (timeout, done) => {
+        this.calls.push(name)
+        done()
+      }
     }
+  }
+
+  #call(method, ...args) {
+    return promisify(this.#internalClient[method]).apply(this.#internalClient, args)
+  }
+
+  setSaslCredentials({ username, password }) {
+    this.#internalClient.setSaslCredentials(username, password)
   }
 
   _getInternalClient = () => this.#internalClient
@@ -294,6 +331,7 @@ class MockProducer {
   })
 
   async transaction() {
+    await this.#call('beginTransaction')
     this.#isActive = true
     return this
   }

@@ -4,10 +4,10 @@
 // tests/interop/broker/drop_ins/situations.py tests the real clients against a broker.
 
 import assert from 'node:assert/strict'
-import { EventEmitter } from 'node:events'
-import { test } from 'node:test'
-import { partitioned } from 'copartition/confluent'
+import dropIn from 'copartition/confluent'
+import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
 
+const testBoth = forBothFunctions(dropIn)
 const AUTHORIZATION_ERROR = Object.assign(new Error('Broker: Topic authorization failed'), {
   code: 29,
 })
@@ -24,38 +24,49 @@ const makeToken = (lifetime = 100_000) => ({
 const sleep = (seconds) => new Promise((resolve) => void setTimeout(resolve, seconds * 1000))
 const nextTurn = () => new Promise(setImmediate)
 
-test("the admin client uses the producer's tokens, and none of its callbacks", async (t) => {
-  const provider = t.mock.fn()
-  const { producer, nativeClient, admins, sendToDeniedTopic } = setUpMocks(t, provider, {
-    stats_cb() {},
-  })
-  await producer.connect()
-  assert.equal(await sendToDeniedTopic(120), AUTHORIZATION_ERROR)
-  // The first token has expired, and the producer gets the next one late.
-  void sleep(5).then(() => nativeClient.setOAuthBearerToken('u', 900_000, 'app', null))
-  assert.equal(await sendToDeniedTopic(10), AUTHORIZATION_ERROR)
-  assert.deepEqual(admins[0].tokenResults, [makeToken()])
-  assert.deepEqual(admins[1].tokenResults, [
-    { ...makeToken(900_000), tokenValue: 'u', extensions: new Map() },
-  ])
-  assert.equal(admins[0].config.stats_cb, undefined)
-  assert.equal(provider.mock.callCount(), 0)
-})
+testBoth(
+  "the admin client uses the producer's tokens, and none of its callbacks",
+  async (install, t) => {
+    const provider = t.mock.fn()
+    const { getProducer, nativeClient, admins, sendToDeniedTopic } = setUpMocks(
+      install,
+      t,
+      provider,
+      {
+        stats_cb() {},
+      },
+    )
+    await getProducer().connect()
+    assert.equal(await sendToDeniedTopic(120), AUTHORIZATION_ERROR)
+    // The first token has expired, and the producer gets the next one late.
+    void sleep(5).then(() => nativeClient.setOAuthBearerToken('u', 900_000, 'app', null))
+    assert.equal(await sendToDeniedTopic(10), AUTHORIZATION_ERROR)
+    assert.deepEqual(admins[0].tokenResults, [makeToken()])
+    assert.deepEqual(admins[1].tokenResults, [
+      { ...makeToken(900_000), tokenValue: 'u', extensions: new Map() },
+    ])
+    assert.equal(admins[0].config.stats_cb, undefined)
+    assert.equal(provider.mock.callCount(), 0)
+  },
+)
 
 for (const [style, slowProvider] of Object.entries({
   promise: () => sleep(20).then(makeToken),
   callback: (_, done) => void sleep(20).then(() => done(null, makeToken())),
 })) {
-  test(`a slow provider is called once, and a denied topic is reported as denied: ${style}`, async (t) => {
-    const provider = t.mock.fn(slowProvider)
-    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t, provider)
-    await mockProducer.connect()
-    assert.deepEqual(
-      [await sendToDeniedTopic(40), await sendToDeniedTopic(5)],
-      [AUTHORIZATION_ERROR, AUTHORIZATION_ERROR],
-    )
-    assert.deepEqual([admins.length, provider.mock.callCount()], [2, 1])
-  })
+  testBoth(
+    `a slow provider is called once, and a denied topic is reported as denied: ${style}`,
+    async (install, t) => {
+      const provider = t.mock.fn(slowProvider)
+      const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, provider)
+      await mockProducer.connect()
+      assert.deepEqual(
+        [await sendToDeniedTopic(40), await sendToDeniedTopic(5)],
+        [AUTHORIZATION_ERROR, AUTHORIZATION_ERROR],
+      )
+      assert.deepEqual([admins.length, provider.mock.callCount()], [2, 1])
+    },
+  )
 }
 
 // `expectedErrors` is the number of errors that reach the admin client's token callback.
@@ -76,8 +87,8 @@ for (const [behavior, provider, expectedErrors] of [
   ['resolves without a token', async () => {}, 1],
   ['throws', () => assert.fail(PROVIDER_ERROR), 1],
 ]) {
-  test(`only the send fails if the provider ${behavior}`, async (t) => {
-    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t, provider)
+  testBoth(`only the send fails if the provider ${behavior}`, async (install, t) => {
+    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, provider)
     await mockProducer.connect()
     const { code, message } = await sendToDeniedTopic(70)
     assert.match(message, /missing or denied/)
@@ -87,36 +98,42 @@ for (const [behavior, provider, expectedErrors] of [
   })
 }
 
-test("with librdkafka's built-in OIDC authentication, the admin client closes only with the producer", async (t) => {
-  const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t, undefined, {
-    'sasl.oauthbearer.method': 'OIDC',
-  })
-  await mockProducer.connect()
-  await sendToDeniedTopic(70)
-  assert.equal(admins[0].isClosed, false)
-  mockProducer._getInternalClient().emit('disconnected')
-  t.mock.timers.tick(1)
-  assert.equal(admins[0].isClosed, true)
-})
+testBoth(
+  "with librdkafka's built-in OIDC authentication, the admin client closes only with the producer",
+  async (install, t) => {
+    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, undefined, {
+      'sasl.oauthbearer.method': 'OIDC',
+    })
+    await mockProducer.connect()
+    await sendToDeniedTopic(70)
+    assert.equal(admins[0].isClosed, false)
+    mockProducer._getInternalClient().emit('disconnected')
+    t.mock.timers.tick(1)
+    assert.equal(admins[0].isClosed, true)
+  },
+)
 
-test('no admin client connects if the producer has closed during its metadata request', async (t) => {
-  const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t)
-  await mockProducer.connect()
-  mockProducer._getInternalClient().isConnected = () => false
-  assert.equal((await sendToDeniedTopic(1)).message, 'Client is disconnected')
-  assert.deepEqual(admins, [])
-})
+testBoth(
+  'no admin client connects if the producer has closed during its metadata request',
+  async (install, t) => {
+    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t)
+    await mockProducer.connect()
+    mockProducer._getInternalClient().isConnected = () => false
+    assert.equal((await sendToDeniedTopic(1)).message, 'Client is disconnected')
+    assert.deepEqual(admins, [])
+  },
+)
 
 /**
  * Mocks the clock, a producer and its admin client. Returns:
  *
- * - `mockProducer`, and `producer`, which is `mockProducer` wrapped by `partitioned`,
+ * - `mockProducer`, and `getProducer()`, which calls `install` on it the first time,
  * - `nativeClient`, the producer's librdkafka handle, which receives the producer's tokens,
  * - `admins`, the admin clients that have connected so far, and
  * - `sendToDeniedTopic(seconds)`, which sends a record to a topic that the producer is not
  *   authorized to see, advances the clock by `seconds`, and returns the error of the send.
  */
-function setUpMocks(t, provider, settings) {
+function setUpMocks(install, t, provider, settings) {
   t.mock.timers.enable({ apis: ['setTimeout', 'Date'] })
   t.mock.method(performance, 'now', () => Date.now())
   const admins = []
@@ -151,16 +168,14 @@ function setUpMocks(t, provider, settings) {
     dependentAdmin: () => new Admin(),
     async connect() {
       await Promise.resolve()
-      internalClient = Object.assign(new EventEmitter(), {
+      internalClient = Object.assign(new ProducerDouble(() => {}), {
         globalConfig: {
           'topic.metadata.propagation.max.ms': 0,
           oauthbearer_token_refresh_cb: provider,
           ...settings,
         },
-        isConnected: () => true,
         getClient: () => nativeClient,
         getMetadata: (_, done) => done(null, { topics: [] }),
-        produce() {},
       })
       await nextTurn()
       nativeClient.setOAuthBearerToken('t', makeToken().lifetime, 'app', [...extensions].flat())
@@ -170,11 +185,12 @@ function setUpMocks(t, provider, settings) {
         (_, reject) => void internalClient.produce(topic, partition, null, key, 0, { reject }),
       ),
   }
-  const producer = partitioned(mockProducer, 'java')
+  let producer
+  const getProducer = () => (producer ??= install(mockProducer, 'java'))
 
   async function sendToDeniedTopic(seconds) {
     let sendError
-    producer
+    getProducer()
       .send({ topic: 'denied', messages: [{ key: 'k' }] })
       .catch((error) => (sendError = error))
     for (let second = 0; second < seconds; second += 1) {
@@ -184,5 +200,5 @@ function setUpMocks(t, provider, settings) {
     return sendError
   }
 
-  return { mockProducer, producer, nativeClient, admins, sendToDeniedTopic }
+  return { mockProducer, getProducer, nativeClient, admins, sendToDeniedTopic }
 }

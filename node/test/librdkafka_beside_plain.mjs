@@ -1,4 +1,4 @@
-// Compares producers that `partitioned` has wrapped with plain, unwrapped ones. Both get the same
+// Compares producers after `setPartitioner` or `partitioned` with plain ones. Both get the same
 // unusual settings, partition arguments and sequences of calls, and must behave alike.
 //
 // The tests use the real node-rdkafka and @confluentinc/kafka-javascript, and librdkafka's mock
@@ -10,8 +10,9 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { inspect } from 'node:util'
-import { partitioned as partitionedKafkaJS } from 'copartition/confluent'
-import { partitioned } from 'copartition/node-rdkafka'
+import confluentDropIn from 'copartition/confluent'
+import rdkafkaDropIn from 'copartition/node-rdkafka'
+import { FUNCTION_NAMES } from './both_functions.mjs'
 import { vectors } from './checkout.mjs'
 import { releases } from './real_clients.mjs'
 import { testKafkaJSPrograms, testProducerPrograms } from './wrapper_programs.mjs'
@@ -48,7 +49,12 @@ const retainedProducers = []
 // A native thread that hangs would keep the process alive, even after `process.exit`.
 setTimeout(() => process.kill(process.pid, 'SIGKILL'), 600_000).unref()
 
-for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
+const CLIENTS = ['node-rdkafka', '@confluentinc/kafka-javascript']
+const COMBINATIONS = CLIENTS.flatMap((client) => FUNCTION_NAMES.map((name) => [client, name]))
+
+for (const [client, functionName] of COMBINATIONS) {
+  const install = rdkafkaDropIn[functionName]
+  const installKafkaJS = confluentDropIn[functionName]
   const [[, require]] = releases(client)
   const rdkafka = require(client)
   const directory = dirname(require.resolve(`${client}/package.json`))
@@ -65,7 +71,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       topicConfig,
     )
     retainedProducers.push(plainProducer)
-    const producer = name ? partitioned(plainProducer, name) : plainProducer
+    const producer = name ? install(plainProducer, name) : plainProducer
     producer.setPollInterval(1)
     producer.connect()
     await once(producer, 'ready')
@@ -84,7 +90,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       ...globalConfig,
       ...topicConfig,
     })
-    const producer = name ? partitionedKafkaJS(plainProducer, name) : plainProducer
+    const producer = name ? installKafkaJS(plainProducer, name) : plainProducer
     await producer.connect()
     const outcomes = await collectOutcomes(records, async (partition, key) => {
       const [sent] = await producer.send({ topic, messages: [{ partition, key, value }] })
@@ -94,7 +100,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
     return outcomes
   }
 
-  testProducerPrograms(client, rdkafka.Producer, async (t, Producer, config) => {
+  testProducerPrograms(client, functionName, rdkafka.Producer, async (t, Producer, config) => {
     const producer = new Producer({ ...baseConfig, dr_cb: true }, config)
     retainedProducers.push(producer)
     producer.setPollInterval(1)
@@ -104,7 +110,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
   })
 
   if (rdkafka.KafkaJS) {
-    testKafkaJSPrograms(client, async (t, config) => {
+    testKafkaJSPrograms(client, functionName, async (t, config) => {
       const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer(config)
       await producer.connect()
       t.after(() => producer.disconnect())
@@ -115,7 +121,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
   for (const sendAll of rdkafka.KafkaJS
     ? [sendWithProducer, sendWithKafkaJS]
     : [sendWithProducer]) {
-    test(`${client} ${sendAll.name}: each partition argument has the same effect as unwrapped`, async () => {
+    test(`${functionName}: ${client} ${sendAll.name}: each partition argument has the same effect as unwrapped`, async () => {
       const records = PARTITION_ARGUMENTS.map((partition) => [partition, 'user-3'])
       for (const globalConfig of [{}, { partition: 4 }]) {
         assert.deepEqual(
@@ -125,7 +131,7 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       }
     })
 
-    test(`${client} ${sendAll.name}: the wrapper's partitioner wins over each spelling of the setting`, async () => {
+    test(`${functionName}: ${client} ${sendAll.name}: the wrapper's partitioner wins over each spelling of the setting`, async () => {
       const records = KEYS.map((key) => [null, key])
       for (const [name, partitioner] of Object.entries(LIBRDKAFKA_NAMES)) {
         const expected = await sendAll(UNWRAPPED, {}, { partitioner }, records)
@@ -141,13 +147,54 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
     })
   }
 
+  if (functionName === 'setPartitioner') {
+    const records = KEYS.map((key) => [null, key])
+    const likeJava = () => sendWithProducer(UNWRAPPED, {}, JAVA_CONFIG, records)
+
+    test(`${client}: setPartitioner works on a write stream, also after a reconnect`, async () => {
+      const config = { ...baseConfig, dr_cb: true }
+      const stream = rdkafka.Producer.createWriteStream(config, {}, { objectMode: true })
+      const producer = install(stream.producer, { topics: { [topic]: 'java' } })
+      retainedProducers.push(producer)
+      await once(producer, 'ready')
+      await producer.fetchPartitionCount(topic)
+      for (const isReconnect of [false, true]) {
+        if (isReconnect) await once(producer.connect(), 'ready')
+        producer.setPollInterval(1)
+        const outcomes = await collectOutcomes(records, async (partition, key) => {
+          stream.write({ topic, key, value })
+          return (await once(producer, 'delivery-report').then(unwrapReport)).partition
+        })
+        await disconnect(producer)
+        assert.deepEqual(outcomes, await likeJava())
+      }
+    })
+
+    for (const turns of rdkafka.KafkaJS ? [0, 1, 2] : []) {
+      test(`setPartitioner works ${turns} turns into connect, with a send bound earlier`, async () => {
+        const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer()
+        const send = producer.send.bind(producer)
+        const connected = producer.connect()
+        for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate)
+        installKafkaJS(producer, 'java')
+        await connected
+        const outcomes = await collectOutcomes(records, async (partition, key) => {
+          const [sent] = await send({ topic, messages: [{ key, value }] })
+          return sent.partition
+        })
+        await producer.disconnect()
+        assert.deepEqual(outcomes, await likeJava())
+      })
+    }
+  }
+
   for (const wrapTime of rdkafka.KafkaJS ? ['never', 'before', 'during the flush'] : []) {
-    test(`a first record to a missing topic does not hang in a flush; wrapped: ${wrapTime}`, async () => {
+    test(`${functionName}: a first record to a missing topic does not hang in a flush; wrapped: ${wrapTime}`, async () => {
       const plainProducer = new rdkafka.KafkaJS.Kafka(baseConfig).producer({
         'allow.auto.create.topics': false,
         'topic.metadata.propagation.max.ms': 1_000,
       })
-      const wrap = () => partitionedKafkaJS(plainProducer, 'sarama:hash')
+      const wrap = () => installKafkaJS(plainProducer, 'sarama:hash')
       let producer = wrapTime === 'before' ? wrap() : plainProducer
       await producer.connect()
       const send = (targetTopic, partition) =>

@@ -1,4 +1,4 @@
-// The wrappers around the real clients on librdkafka, which produce to its mock cluster. They take
+// Both functions on the real clients on librdkafka, which produce to its mock cluster. They take
 // minutes to build, so only `cargo xtask test --only node --all` runs this.
 
 import assert from 'node:assert/strict'
@@ -8,8 +8,9 @@ import { after, test } from 'node:test'
 import { setTimeout } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
 import { partition } from 'copartition'
-import { partitioned as partitionedKafkaJS } from 'copartition/confluent'
-import { partitioned } from 'copartition/node-rdkafka'
+import confluentDropIn from 'copartition/confluent'
+import rdkafkaDropIn from 'copartition/node-rdkafka'
+import { FUNCTION_NAMES } from './both_functions.mjs'
 import { vectors } from './checkout.mjs'
 import { releases } from './real_clients.mjs'
 
@@ -40,15 +41,20 @@ const N = 7
 const topic = `t${N}`
 let cases = 0
 
-for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
+const CLIENTS = ['node-rdkafka', '@confluentinc/kafka-javascript']
+const COMBINATIONS = CLIENTS.flatMap((client) => FUNCTION_NAMES.map((name) => [client, name]))
+
+for (const [client, functionName] of COMBINATIONS) {
+  const install = rdkafkaDropIn[functionName]
+  const installKafkaJS = confluentDropIn[functionName]
   const [[version, require]] = releases(client)
   const rdkafka = require(client)
   const cluster = await startMockCluster(library(require, client), [N])
   const settings = { 'bootstrap.servers': cluster, dr_cb: true }
 
   for (const rule of RULES) {
-    test(`${client} ${version} places as ${rule}`, async () => {
-      const producer = partitioned(new rdkafka.Producer(settings), rule)
+    test(`${functionName}: ${client} ${version} places as ${rule}`, async () => {
+      const producer = install(new rdkafka.Producer(settings), rule)
       producer.setPollInterval(5)
       producer.connect()
       await once(producer, 'ready')
@@ -69,9 +75,9 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
     })
   }
 
-  test(`the HighLevelProducer of ${client} ${version} places what it has serialized`, async () => {
+  test(`${functionName}: the HighLevelProducer of ${client} ${version} places what it has serialized`, async () => {
     const own = new rdkafka.HighLevelProducer(settings)
-    const producer = partitioned(own, 'sarama:hash')
+    const producer = install(own, 'sarama:hash')
     const reports = []
     producer.on('delivery-report', (error, report) => reports.push(report))
     producer.connect()
@@ -103,10 +109,10 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
 
   const { KafkaJS } = rdkafka
   for (const rule of KafkaJS === undefined ? [] : RULES) {
-    test(`the KafkaJS-style producer of ${client} ${version} places as ${rule}`, async () => {
+    test(`${functionName}: the KafkaJS-style producer of ${client} ${version} places as ${rule}`, async () => {
       const kafka = new KafkaJS.Kafka({ 'bootstrap.servers': cluster, log_level: 3 })
       const own = kafka.producer()
-      const producer = partitionedKafkaJS(own, rule)
+      const producer = installKafkaJS(own, rule)
       await assert.rejects(producer.send({ topic, messages: [{ key: 'a', value: 'v' }] }), {
         code: -172,
       })
@@ -124,7 +130,9 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
         if (isAccepted(key)) holds(rule, SENT[at], (await sent)[0].partition)
         else await assert.rejects(sent, /Key must be a string or a Buffer/).then(() => (cases += 1))
       }
-      const messages = KEYS.filter(isAccepted).map((key) => Object.freeze({ key, value: 'v' }))
+      const messages = KEYS.filter(isAccepted).map((key) => ({ key, value: 'v' }))
+      // The plain client modifies its messages, and only the wrapper copies them.
+      if (functionName === 'partitioned') messages.forEach(Object.freeze)
       const batch = {
         topicMessages: [
           { topic, messages },
@@ -137,15 +145,18 @@ for (const client of ['node-rdkafka', '@confluentinc/kafka-javascript']) {
       assert.equal((await producer.send({ topic, messages: [named] }))[0].partition, 6)
       const wrong = { key: 'user-3', value: 'v', partition: N }
       await assert.rejects(producer.send({ topic, messages: [wrong] }), { code: -190 })
-      // Around the same producer, knowing no count yet.
-      const late = partitionedKafkaJS(own, rule)
+      await producer.disconnect()
+      // This producer is connected already, and knows no count yet.
+      const connected = kafka.producer()
+      await connected.connect()
+      const late = installKafkaJS(connected, rule)
       const last = late.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
       await Promise.all([last, late.disconnect()])
     })
   }
 }
 
-after(() => assert.equal(cases, 2 * (RULES.length * KEYS.length + 18) + RULES.length * KEYS.length))
+after(() => assert.equal(cases, FUNCTION_NAMES.length * (3 * RULES.length * KEYS.length + 2 * 18)))
 
 /** Checks that a record is where its key belongs. An unassigned one may be anywhere. */
 function holds(rule, key, at) {

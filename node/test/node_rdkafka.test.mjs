@@ -1,19 +1,20 @@
-// The wrapper for node-rdkafka, around a producer that records what it is given.
+// Both functions for node-rdkafka, on a producer that records what it is given.
 // `librdkafka_clients.mjs` has the real ones.
 
 import assert from 'node:assert/strict'
-import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
 import { partition } from 'copartition'
-import { partitioned } from 'copartition/node-rdkafka'
+import dropIn, { partitioned } from 'copartition/node-rdkafka'
+import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
 import { until } from './until.mjs'
 
+const testBoth = forBothFunctions(dropIn)
 const topic = 'orders'
 const value = Buffer.from('v')
 
-test('each record gets its partition, by the bytes that the client sends', async () => {
+testBoth('each record gets its partition, by the bytes that the client sends', async (install) => {
   for (const rule of ['java', 'librdkafka', 'sarama:hash', 'kafkajs@1']) {
-    const [own, producer] = await counted(7, rule)
+    const [own, producer] = await counted(install, 7, rule)
     // The client cuts text at a NUL, and takes any view for its bytes.
     const keys = [
       'user-3',
@@ -44,9 +45,9 @@ test('each record gets its partition, by the bytes that the client sends', async
   }
 })
 
-test('a count that is not known is asked for first', async () => {
+testBoth('a count that is not known is asked for first', async (install) => {
   const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+  const producer = install(own, 'java')
   assert.throws(() => producer.produce(topic, null, value, 'user-3'), {
     code: 'count_unknown',
     message:
@@ -58,8 +59,8 @@ test('a count that is not known is asked for first', async () => {
   assert.deepEqual(own.partitions(), [5])
 })
 
-test('a topic that is not there is waited for, and has no count', async (t) => {
-  const [own, producer] = await counted(6)
+testBoth('a topic that is not there is waited for, and has no count', async (install, t) => {
+  const [own, producer] = await counted(install, 6)
   t.mock.timers.enable({ apis: ['setTimeout'] })
   // Each answer takes a second.
   t.mock.method(performance, 'now', () => 1000 * own.asked)
@@ -82,18 +83,18 @@ test('a topic that is not there is waited for, and has no count', async (t) => {
   assert.equal(own.asked, 1 + 1 + 30, 'for 30 seconds, however many answers that are')
 })
 
-test('a topic that is being created is waited for until it has partitions', async () => {
+testBoth('a topic that is being created is waited for until it has partitions', async (install) => {
   const own = new Recording(0)
-  const counted = partitioned(own, 'java').fetchPartitionCount(topic)
+  const counted = install(own, 'java').fetchPartitionCount(topic)
   await until(() => own.asked === 1)
   own.count = 6
   assert.equal(await counted, 6)
   assert.equal(own.asked, 2)
 })
 
-test('a partition that is named is kept, and a record without a key is left to the client', () => {
+testBoth('a partition that is named is kept, and a record without a key is left to the client', (install) => {
   const own = new Recording(6)
-  const producer = partitioned(own, 'java')
+  const producer = install(own, 'java')
   producer.produce(topic, 0, value, 'user-3')
   producer.produce(topic, 99, value, 'user-3')
   producer.produce(topic, null, value)
@@ -106,16 +107,16 @@ test('a partition that is named is kept, and a record without a key is left to t
   assert.equal(own.asked, 0)
 })
 
-test('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async () => {
-  const [own, producer] = await counted(6)
+testBoth('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async (install) => {
+  const [own, producer] = await counted(install, 6)
   for (const key of [Buffer.from('abc').subarray(0, 0), Buffer.from(''), Buffer.concat([])])
     producer.produce(topic, null, value, key)
   assert.deepEqual(own.partitions(), [partition('', 6), -1, -1])
 })
 
-test('an unassigned key is drawn; round robin, sticky and error place records without one', async () => {
+testBoth('an unassigned key is drawn; round robin, sticky and error place records without one', async (install) => {
   const send = async (key, rule, unassigned) => {
-    const [own, producer] = await counted(6, rule, { unassigned })
+    const [own, producer] = await counted(install, 6, rule, { unassigned })
     for (let at = 0; at < 200; at += 1) producer.produce(topic, null, value, key)
     return own.partitions()
   }
@@ -131,10 +132,10 @@ test('an unassigned key is drawn; round robin, sticky and error place records wi
   await assert.rejects(send(null, 'java', 'error'), { code: 'unassigned' })
 })
 
-test('the count is asked for again after the interval, the old one serves meanwhile', async (t) => {
+testBoth('the count is asked for again after the interval, the old one serves meanwhile', async (install, t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
-  const [own, producer] = await counted(6, 'java', { refreshInterval: 1_000 })
+  const [own, producer] = await counted(install, 6, 'java', { refreshInterval: 1_000 })
   const send = () => producer.produce(topic, null, value, 'user-2')
   own.count = 8
   now = 999
@@ -159,20 +160,20 @@ test('the count is asked for again after the interval, the old one serves meanwh
   await assert.rejects(producer.fetchPartitionCount(topic), { message: 'no broker answers' })
 })
 
-test('an unknown partition is reason to ask for the count again', async () => {
-  const [own, producer] = await counted(8)
+testBoth('an unknown partition is reason to ask for the count again', async (install) => {
+  const [own, producer] = await counted(install, 8)
   own.count = 6
-  own.throws = Object.assign(new Error('Local: Unknown partition'), { code: -190 })
+  own.errorCode = -190
   assert.throws(() => producer.produce(topic, null, value, 'user-2'), { code: -190 })
-  own.throws = undefined
+  own.errorCode = undefined
   await until(() => own.answered === 2)
   producer.produce(topic, null, value, 'user-2')
   assert.equal(own.partitions().at(-1), partition('user-2', 6))
 })
 
-test('the key of a HighLevelProducer is placed as it was serialized', async () => {
+testBoth('the key of a HighLevelProducer is placed as it was serialized', async (install) => {
   const own = new HighLevel(6)
-  const producer = partitioned(own, 'java')
+  const producer = install(own, 'java')
   await producer.fetchPartitionCount(topic)
   own.serialize = (key) => `user-${key}`
   const done = []
@@ -185,7 +186,7 @@ test('the key of a HighLevelProducer is placed as it was serialized', async () =
   assert.deepEqual(done, [null, null, null, null, null, null, 'count_unknown'])
 })
 
-test('a HighLevelProducer whose produce was bound too early warns, and the advice works', async (t) => {
+test('a HighLevelProducer whose produce was bound too early warns, and one bound later works', async (t) => {
   const { mock } = t.mock.method(process, 'emitWarning', () => {})
   const bind = (producer) => Object.assign(producer, { produce: producer.produce.bind(producer) })
   partitioned(bind(new HighLevel(6)), 'java')
@@ -198,8 +199,8 @@ test('a HighLevelProducer whose produce was bound too early warns, and the advic
   assert.deepEqual(mock.calls.map((call) => call.arguments[1].code), ['replaced_produce'])
 })
 
-test('the client’s own errors are not changed, and everything else is its own', async () => {
-  const [own, producer] = await counted(6)
+testBoth('the client’s own errors are not changed, and everything else is its own', async (install) => {
+  const [own, producer] = await counted(install, 6)
   assert.throws(() => producer.produce({}, null, value, 'a'), {
     message: '"topic" must be a string',
   })
@@ -218,15 +219,15 @@ test('the client’s own errors are not changed, and everything else is its own'
   assert.deepEqual([heard, own.name], [[1], 'changed'])
 })
 
-test('a client that is set to the same partitioner needs no count', () => {
+testBoth('a client that is set to the same partitioner needs no count', (install) => {
   const own = Object.assign(new Recording(6), { topicConfig: { partitioner: 'murmur2_random' } })
-  partitioned(own, 'java').produce(topic, null, value, 'user-3')
+  install(own, 'java').produce(topic, null, value, 'user-3')
   assert.deepEqual(own.partitions(), [-1])
-  const other = partitioned(own, 'md5')
+  const other = install(Object.assign(new Recording(6), { topicConfig: own.topicConfig }), 'md5')
   assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
 })
 
-test('the setting is read in each spelling that librdkafka accepts', () => {
+testBoth('the setting is read in each spelling that librdkafka accepts', (install) => {
   for (const [topicConfig, used, notUsed] of [
     [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'librdkafka'],
     [{ partitioner: ' murmur2_random' }, 'java', 'librdkafka'],
@@ -234,32 +235,36 @@ test('the setting is read in each spelling that librdkafka accepts', () => {
     [{ 'topic.partitioner': 'murmur2_random', partitioner: 'consistent_random' }, 'librdkafka', 'java'],
   ]) {
     const own = Object.assign(new Recording(6), { topicConfig })
-    partitioned(own, used).produce(topic, null, value, 'user-3')
+    install(own, used).produce(topic, null, value, 'user-3')
     assert.deepEqual(own.partitions(), [-1])
-    const other = partitioned(own, notUsed)
+    const other = install(Object.assign(new Recording(6), { topicConfig }), notUsed)
     assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
   }
 })
 
-test('a partition that the client reads as negative is no partition', async () => {
-  const [own, producer] = await counted(6)
+testBoth('a partition that the client reads as negative is no partition', async (install) => {
+  const [own, producer] = await counted(install, 6)
   for (const given of ['-1', 2 ** 31, 2 ** 32 - 1, -0.5]) producer.produce(topic, given, value, 'user-3')
   assert.deepEqual(own.partitions(), [5, 5, 5, -0.5])
 })
 
-test('a transaction is not committed while a record is missing for want of a count', async () => {
-  const own = Object.assign(new Recording(6), { commitTransaction: (done) => done(null) })
-  const producer = partitioned(own, 'java')
+testBoth('a transaction is not committed while a record is missing for want of a count', async (install) => {
+  const own = new Recording(6)
+  const producer = install(own, 'java')
   const commit = () => new Promise((resolve) => producer.commitTransaction(resolve))
   assert.throws(() => producer.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
   await producer.fetchPartitionCount(topic)
   assert.equal((await commit()).isTxnRequiresAbort, true)
   producer.produce(topic, null, value, 'user-3')
   assert.equal(await commit(), null)
+
+  assert.throws(() => producer.produce('none', null, value, 'user-3'), { code: 'count_unknown' })
+  await new Promise((resolve) => producer.beginTransaction(resolve))
+  assert.equal(await commit(), null, 'a new transaction starts without failures')
 })
 
-test('a producer that connects again uses the counts of that moment', async () => {
-  const [own, producer] = await counted(6)
+testBoth('a producer that connects again uses the counts of that moment', async (install) => {
+  const [own, producer] = await counted(install, 6)
   own.emit('ready', {}, { topics: [{ name: topic, partitions: Array(12).fill({}) }] })
   producer.produce(topic, null, value, 'user-3')
   assert.deepEqual(own.partitions(), [11])
@@ -273,45 +278,31 @@ test('the deprecated default partitioner is java', async () => {
   assert.deepEqual(own.partitions(), [5])
 })
 
-test('invalid arguments are refused at once', () => {
+testBoth('invalid arguments are refused at once', (install) => {
   const own = new Recording(6)
-  assert.throws(() => partitioned(own, 'jav'), { code: 'unknown_partitioner' })
-  assert.throws(() => partitioned(own, 'java', { unassigned: 'random' }), { code: 'unknown_unassigned' })
-  assert.throws(() => partitioned(own, 'java', { refreshInterval: 1.5 }), { code: 'key_range' })
-  assert.throws(() => partitioned('java'), {
+  assert.throws(() => install(own, 'jav'), { code: 'unknown_partitioner' })
+  assert.throws(() => install(own, 'java', { unassigned: 'random' }), { code: 'unknown_unassigned' })
+  assert.throws(() => install(own, 'java', { refreshInterval: 1.5 }), { code: 'key_range' })
+  assert.throws(() => install('java'), {
     code: 'key_type',
     message: 'producer must be a Producer or HighLevelProducer of node-rdkafka, got string',
   })
 })
 
 /** A producer as the client's is, keeping what it is given. */
-class Recording extends EventEmitter {
+class Recording extends ProducerDouble {
   name = 'own'
-  defaultPartition = -1
-  connected = true
   sent = []
   asked = 0
   answered = 0
 
   constructor(count) {
-    super()
+    super((...record) => this.errorCode ?? void this.sent.push(record))
     this.count = count
   }
 
   partitions() {
     return this.sent.map(([, partition]) => partition)
-  }
-
-  isConnected() {
-    return this.connected
-  }
-
-  produce(...record) {
-    if (!this.connected) throw new Error('Producer not connected')
-    if (typeof record[0] !== 'string') throw new TypeError('"topic" must be a string')
-    if (this.throws) throw this.throws
-    this.sent.push(record)
-    return true
   }
 
   getMetadata({ topic: asked }, callback) {
@@ -345,9 +336,9 @@ class HighLevel extends Recording {
   }
 }
 
-async function counted(count, rule = 'java', options = undefined) {
+async function counted(install, count, rule = 'java', options = undefined) {
   const own = new Recording(count)
-  const producer = partitioned(own, rule, options)
+  const producer = install(own, rule, options)
   await producer.fetchPartitionCount(topic)
   return [own, producer]
 }

@@ -3,28 +3,36 @@
 
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
+import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
 import confluent from 'copartition/confluent'
 import { createPartitioner } from 'copartition/kafkajs'
 import rdkafka from 'copartition/node-rdkafka'
 import { partitioner } from 'copartition/platformatic'
+import { FUNCTION_NAMES } from './both_functions.mjs'
 import { answers } from './real_clients.mjs'
 
 const COUNT = 6
 const partitionMetadata = [0, 1, 2, 3, 4, 5].map((partitionId) => ({ partitionId, leader: 1 }))
 
 /** Returns a mock of node-rdkafka's producer, whose `produce` returns the partition that it got. */
-const mockProducer = (fields) => ({
-  isConnected: () => true,
-  produce: (_, partition) => partition,
-  getMetadata: ({ topic }, done) =>
-    done(null, { topics: [{ name: topic, partitions: partitionMetadata }] }),
-  ...fields,
-})
+function mockProducer(fields) {
+  const nativeClient = { produce: (_, partition) => partition }
+  return Object.assign(new EventEmitter(), {
+    _client: nativeClient,
+    _errorWrap() {},
+    isConnected: () => true,
+    produce: (...args) => nativeClient.produce(...args),
+    getMetadata: ({ topic }, done) =>
+      done(null, { topics: [{ name: topic, partitions: partitionMetadata }] }),
+    ...fields,
+  })
+}
 
 /** Returns a mock of Confluent's KafkaJS-style producer, whose `send` resolves to the partition. */
 function mockConfluentProducer(globalConfig) {
-  const client = mockProducer({ globalConfig, produce: (...args) => args[5].resolve(args[1]) })
+  const client = mockProducer({ globalConfig })
+  client._client.produce = (...args) => args[5].resolve(args[1])
   return {
     _getInternalClient: () => client,
     dependentAdmin() {},
@@ -34,6 +42,23 @@ function mockConfluentProducer(globalConfig) {
       }),
   }
 }
+
+const openConfluent =
+  (install) =>
+  (...args) => {
+    const producer = install(mockConfluentProducer({ partitioner: 'fnv1a' }), ...args)
+    return (topic, key) => producer.send({ topic, messages: [{ key }] })
+  }
+
+const openRdkafka =
+  (install) =>
+  (...args) => {
+    const producer = install(mockProducer(), ...args)
+    return async (topic, key) => {
+      await producer.fetchPartitionCount(topic)
+      return producer.produce(topic, -1, null, key)
+    }
+  }
 
 // Each function takes a drop-in's arguments, and returns a function from topic and key to partition.
 const DROP_INS = {
@@ -46,17 +71,10 @@ const DROP_INS = {
     const metadata = { topics: { get: () => ({ partitionsCount: COUNT }) } }
     return (topic, key) => place({ topic }, key, { metadata }) % COUNT
   },
-  confluent(...args) {
-    const producer = confluent.partitioned(mockConfluentProducer({ partitioner: 'fnv1a' }), ...args)
-    return (topic, key) => producer.send({ topic, messages: [{ key }] })
-  },
-  'node-rdkafka'(...args) {
-    const producer = rdkafka.partitioned(mockProducer(), ...args)
-    return async (topic, key) => {
-      await producer.fetchPartitionCount(topic)
-      return producer.produce(topic, -1, null, key)
-    }
-  },
+  confluent: openConfluent(confluent.partitioned),
+  'node-rdkafka': openRdkafka(rdkafka.partitioned),
+  'setPartitioner of confluent': openConfluent(confluent.setPartitioner),
+  'setPartitioner of node-rdkafka': openRdkafka(rdkafka.setPartitioner),
 }
 
 const RECORDED = [...answers()].filter(([, key, count]) => key?.length > 0 && count === COUNT)
@@ -101,48 +119,53 @@ for (const [client, open] of Object.entries(DROP_INS)) {
   })
 }
 
-test('librdkafka itself places the topics that name its own partitioner', async () => {
-  const args = ['librdkafka', { topics: { orders: 'java' } }]
-  const promising = confluent.partitioned(mockConfluentProducer({}), ...args)
-  const producer = rdkafka.partitioned(mockProducer({ globalConfig: {} }), ...args)
-  for (const key of ['user-3', '', null]) {
-    assert.equal(await promising.send({ topic: 'users', messages: [{ key }] }), undefined)
-    assert.equal(producer.produce('users', -1, null, key), -1)
-  }
-  assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
-  assert.throws(() => producer.produce('orders', -1, null, 'user-3'), { code: 'count_unknown' })
-})
+for (const name of FUNCTION_NAMES) {
+  test(`${name}: librdkafka itself places the topics that name its own partitioner`, async () => {
+    const args = ['librdkafka', { topics: { orders: 'java' } }]
+    const promising = confluent[name](mockConfluentProducer({}), ...args)
+    const producer = rdkafka[name](mockProducer({ globalConfig: {} }), ...args)
+    for (const key of ['user-3', '', null]) {
+      assert.equal(await promising.send({ topic: 'users', messages: [{ key }] }), undefined)
+      assert.equal(producer.produce('users', -1, null, key), -1)
+    }
+    assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
+    assert.throws(() => producer.produce('orders', -1, null, 'user-3'), { code: 'count_unknown' })
+  })
 
-test("only Confluent's client without a topic configuration uses the global partitioner", async () => {
-  const globalConfig = { partitioner: 'murmur2_random' }
-  for (const [fields, expected] of [
-    [{}, 5],
-    [{ setPollInBackground() {} }, -1],
-    [{ setPollInBackground() {}, topicConfig: {} }, 5],
-  ]) {
-    const producer = rdkafka.partitioned(mockProducer({ globalConfig, ...fields }), 'java')
+  test(`${name}: only Confluent's client without a topic configuration uses the global partitioner`, async () => {
+    const globalConfig = { partitioner: 'murmur2_random' }
+    for (const [fields, expected] of [
+      [{}, 5],
+      [{ setPollInBackground() {} }, -1],
+      [{ setPollInBackground() {}, topicConfig: {} }, 5],
+    ]) {
+      const producer = rdkafka[name](mockProducer({ globalConfig, ...fields }), 'java')
+      await producer.fetchPartitionCount('orders')
+      assert.equal(producer.produce('orders', -1, null, 'user-3'), expected)
+    }
+  })
+
+  test(`${name}: with only topics, other records are passed through without a partition count`, async () => {
+    const options = { topics: { orders: 'java' }, unassigned: 'error' }
+    const config = { partitioner: 'fnv1a' }
+    const promising = confluent[name](mockConfluentProducer(config), options)
+    const producer = rdkafka[name](mockProducer({ topicConfig: config }), options)
+    const double = confluent.partitioned(
+      { send: async (sent) => sent, dependentAdmin() {} },
+      options,
+    )
+    for (const key of ['user-3', '', null]) {
+      const record = { topic: 'users', messages: [{ key }] }
+      assert.equal(await promising.send(record), undefined)
+      assert.equal((await double.send(record)).messages[0].partition, undefined)
+      assert.equal(producer.produce('users', -1, null, key), -1)
+    }
     await producer.fetchPartitionCount('orders')
-    assert.equal(producer.produce('orders', -1, null, 'user-3'), expected)
-  }
-})
-
-test('with only topics, other records are passed through without a partition count', async () => {
-  const options = { topics: { orders: 'java' }, unassigned: 'error' }
-  const config = { partitioner: 'fnv1a' }
-  const promising = confluent.partitioned(mockConfluentProducer(config), options)
-  const producer = rdkafka.partitioned(mockProducer({ topicConfig: config }), options)
-  const double = confluent.partitioned({ send: async (sent) => sent, dependentAdmin() {} }, options)
-  for (const key of ['user-3', '', null]) {
-    const record = { topic: 'users', messages: [{ key }] }
-    assert.equal(await promising.send(record), undefined)
-    assert.equal((await double.send(record)).messages[0].partition, undefined)
-    assert.equal(producer.produce('users', -1, null, key), -1)
-  }
-  await producer.fetchPartitionCount('orders')
-  assert.equal(producer.produce('orders', -1, null, 'user-3'), 5)
-  assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
-  assert.throws(() => producer.produce('orders', -1, null, null), { code: 'unassigned' })
-})
+    assert.equal(producer.produce('orders', -1, null, 'user-3'), 5)
+    assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
+    assert.throws(() => producer.produce('orders', -1, null, null), { code: 'unassigned' })
+  })
+}
 
 test("a wrapper around a wrapper fetches the counts of the inner one's topics", async () => {
   const inner = rdkafka.partitioned(mockProducer(), { topics: { orders: 'java' } })
@@ -160,25 +183,27 @@ test('only the wrappers take topics without a name, and only as their last argum
   assert.throws(() => DROP_INS.confluent({ ...options, unasigned: 'error' }), /unasigned/)
 })
 
-test('a first name beside topics warns once if it contradicts the configuration', async (t) => {
-  const { mock } = t.mock.method(process, 'emitWarning', () => {})
-  const config = { partitioner: 'murmur2_random' }
-  const topics = { orders: 'sarama' }
-  for (const [args, warnings] of [
-    [['librdkafka', { topics }], 1],
-    [['librdkafka:murmur2', { topics }], 1],
-    [['librdkafka'], 0],
-    [['java', { topics, unassigned: 'sticky' }], 0],
-    [[{ topics }], 0],
-  ]) {
-    mock.resetCalls()
-    rdkafka.partitioned(mockProducer({ topicConfig: config }), ...args)
-    assert.equal(mock.callCount(), warnings)
-    const producer = confluent.partitioned(mockConfluentProducer(config), ...args)
-    for (const key of ['a', 'b']) await producer.send({ topic: 'users', messages: [{ key }] })
-    assert.equal(mock.callCount(), 2 * warnings)
-  }
-})
+for (const name of FUNCTION_NAMES) {
+  test(`${name}: a first name beside topics warns once if it contradicts the configuration`, async (t) => {
+    const { mock } = t.mock.method(process, 'emitWarning', () => {})
+    const config = { partitioner: 'murmur2_random' }
+    const topics = { orders: 'sarama' }
+    for (const [args, warnings] of [
+      [['librdkafka', { topics }], 1],
+      [['librdkafka:murmur2', { topics }], 1],
+      [['librdkafka'], 0],
+      [['java', { topics, unassigned: 'sticky' }], 0],
+      [[{ topics }], 0],
+    ]) {
+      mock.resetCalls()
+      rdkafka[name](mockProducer({ topicConfig: config }), ...args)
+      assert.equal(mock.callCount(), warnings)
+      const producer = confluent[name](mockConfluentProducer(config), ...args)
+      for (const key of ['a', 'b']) await producer.send({ topic: 'users', messages: [{ key }] })
+      assert.equal(mock.callCount(), 2 * warnings)
+    }
+  })
+}
 
 test('that warning does not throw under --throw-deprecation', () => {
   const call = "partitioned({ ...producer, topicConfig: {} }, 'java', { topics: { a: 'sarama' } })"

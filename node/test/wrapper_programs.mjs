@@ -1,13 +1,14 @@
 // Programs that replace or extend a producer's methods. Each runs on a plain producer that is set
-// to Java's partitioner, and on a wrapped default one, and must give the same result.
+// to Java's partitioner, and on a default one with `setPartitioner` or `partitioned`, and must
+// give the same result.
 //
 // `wrappers.test.mjs` runs them on test doubles, and `librdkafka_beside_plain.mjs` on real clients.
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { test } from 'node:test'
-import { partitioned as partitionedKafkaJS } from 'copartition/confluent'
-import { partitioned } from 'copartition/node-rdkafka'
+import confluentDropIn from 'copartition/confluent'
+import rdkafkaDropIn, { partitioned } from 'copartition/node-rdkafka'
 
 const topic = 't7'
 const key = 'user-3'
@@ -46,7 +47,8 @@ async function replaceMethod(t, object, name, use) {
       const restore = replace(t, object, name, decorate)
       log.push(description, object[name] === original, await use())
       restore()
-      log.push(object[name] === original, await use())
+      // `delete` can also leave the class's method, which must give the same result.
+      log.push([original, Object.getPrototypeOf(object)[name]].includes(object[name]), await use())
     }
   }
   // Without an implementation, node:test takes the original from the property's descriptor.
@@ -58,8 +60,52 @@ async function replaceMethod(t, object, name, use) {
   return log
 }
 
-/** Tests the wrapper for node-rdkafka. `connect(t, Class, topicConfig)` resolves to a producer. */
-export function testProducerPrograms(client, Producer, connect) {
+/** Returns the subclasses that a function supports. Each one's `publish` sends the key `user-3`. */
+function subclasses(Producer, functionName) {
+  const common = {
+    'an arrow function with a private field': class extends Producer {
+      #sent = 0
+      publish = () => this.produce(topic, null, value, key, null, ++this.#sent)
+    },
+    'an arrow function that calls a private method': class extends Producer {
+      publish = () => this.#send()
+      #send() {
+        this.produce(topic, null, value, key)
+      }
+    },
+  }
+  if (functionName === 'partitioned') return common
+
+  return {
+    ...common,
+    'super.produce': class extends Producer {
+      publish() {
+        super.produce(topic, null, value, key)
+      }
+    },
+    'a timer in an arrow function': class extends Producer {
+      publish = () => setImmediate(() => this.produce(topic, null, value, key))
+    },
+    'an override that serializes the key': class extends Producer {
+      publish() {
+        this.produce({ id: 3 })
+      }
+      produce({ id }) {
+        super.produce(topic, null, value, `user-${id}`)
+      }
+    },
+    'a replacement that serializes the key': class extends Producer {
+      original = super.produce.bind(this)
+      produce = (name, given, payload, { id }) => this.original(name, given, payload, `user-${id}`)
+      publish() {
+        this.produce(topic, null, value, { id: 3 })
+      }
+    },
+  }
+}
+
+/** Tests a function for node-rdkafka. `connect(t, Class, topicConfig)` resolves to a producer. */
+export function testProducerPrograms(client, functionName, Producer, connect) {
   class Orders extends Producer {
     #sent = 0
 
@@ -90,6 +136,12 @@ export function testProducerPrograms(client, Producer, connect) {
   const send = (producer) => delivered(producer, producer.produce(topic, null, value, key))
   const publish = (producer) => delivered(producer, producer.publish())
 
+  async function install(plain) {
+    const producer = rdkafkaDropIn[functionName](plain, OPTIONS)
+    await producer.fetchPartitionCount(topic)
+    return producer
+  }
+
   const programs = {
     'replacing produce': (t, producer) =>
       replaceMethod(t, producer, 'produce', () => send(producer)),
@@ -117,17 +169,75 @@ export function testProducerPrograms(client, Producer, connect) {
     ],
   }
   for (const [description, program] of Object.entries(programs)) {
-    test(`${client}: ${description} works as without the wrapper`, async (t) => {
+    test(`${client}: ${description} works as without ${functionName}`, async (t) => {
       const expected = await program(t, await connect(t, Orders, JAVA_CONFIG))
-      const plain = await connect(t, Orders, {})
-      const alreadyWrapped = partitioned(await connect(t, Orders, {}), { topics: {} })
-      for (const producer of [plain, alreadyWrapped]) {
-        const wrapper = partitioned(producer, OPTIONS)
-        await wrapper.fetchPartitionCount(topic)
-        assert.deepEqual(await program(t, wrapper), expected)
+      const producers = [await connect(t, Orders, {})]
+      if (functionName === 'partitioned') {
+        producers.push(partitioned(await connect(t, Orders, {}), { topics: {} }))
+      }
+      for (const producer of producers) {
+        assert.deepEqual(await program(t, await install(producer)), expected)
       }
     })
   }
+
+  for (const [description, Class] of Object.entries(subclasses(Producer, functionName))) {
+    test(`${client}: ${functionName} applies to ${description}`, async (t) => {
+      const expected = await publish(await connect(t, Class, JAVA_CONFIG))
+      assert.notEqual(await publish(await connect(t, Class, {})), expected)
+      assert.equal(await publish(await install(await connect(t, Class, {}))), expected)
+    })
+  }
+
+  test(`${client}: a decorator that calls the result of ${functionName} runs once`, async (t) => {
+    const expected = await send(await connect(t, Producer, JAVA_CONFIG))
+    for (const schedule of [(call) => call(), setImmediate]) {
+      const plain = await connect(t, Producer, {})
+      const producer = await install(plain)
+      const produce = producer.produce.bind(producer)
+      let calls = 0
+      plain.produce = (...args) => {
+        assert.equal(++calls, 1)
+        schedule(() => produce(...args))
+      }
+      assert.equal(await send(plain), expected)
+    }
+  })
+
+  if (functionName !== 'partitioned') return
+
+  test(`${client}: an arrow function that only reads a private field moves no key`, async (t) => {
+    class Counting extends Producer {
+      #errors = []
+      errors = () => this.#errors.length
+      describe = async (name) => JSON.stringify({ name, errors: this.#errors })
+    }
+    const plain = await connect(t, Counting, {})
+    const before = await send(plain)
+    const wrapper = await install(plain)
+    assert.deepEqual([wrapper.errors(), await wrapper.describe()], [0, '{"errors":[]}'])
+    assert.equal(await send(plain), before)
+  })
+
+  test(`${client}: partitioned warns once about a replaced or overridden produce`, async (t) => {
+    const { mock } = t.mock.method(process, 'emitWarning', () => {})
+    const plain = await connect(t, Orders, {})
+    await publish(await install(partitioned(plain, { topics: {} })))
+    assert.equal(mock.callCount(), 0)
+
+    const classes = subclasses(Producer, 'setPartitioner')
+    await install(await connect(t, classes['an override that serializes the key'], {}))
+    await install(await connect(t, classes['a replacement that serializes the key'], {}))
+    const replacedLater = await connect(t, Producer, {})
+    const wrapper = await install(replacedLater)
+    replacedLater.produce = () => 'stub'
+    assert.equal(await send(wrapper), await send(wrapper))
+    assert.equal(mock.callCount(), 3)
+    for (const call of mock.calls) {
+      assert.match(call.arguments[0], /setPartitioner/)
+      assert.equal(call.arguments[1].code, 'replaced_produce')
+    }
+  })
 
   test(`${client}: only a method with private members redirects the producer`, async (t) => {
     const plain = await connect(t, Orders, {})
@@ -152,8 +262,8 @@ export function testProducerPrograms(client, Producer, connect) {
   })
 }
 
-/** Tests the wrapper for the KafkaJS-style producer. `connect(t, config)` resolves to one. */
-export function testKafkaJSPrograms(client, connect) {
+/** Tests a function for the KafkaJS-style producer. `connect(t, config)` resolves to one. */
+export function testKafkaJSPrograms(client, functionName, connect) {
   const record = () => ({ topic, messages: [{ key, value }] })
   const delivered = async (result) => [await result].flat().map((sent) => sent.partition ?? sent)
 
@@ -189,11 +299,41 @@ export function testKafkaJSPrograms(client, connect) {
       return log
     },
   }
+  // These programs show the placeholder that `partitioned` puts into each message.
+  const innerPrograms = {
+    async 'a decorator that clones or rebuilds the messages'(t, producer) {
+      const log = []
+      const prototype = Object.getPrototypeOf(producer)
+      const { send } = prototype
+      for (const rebuild of [structuredClone, (message) => ({ key: message.key, value })]) {
+        t.mock.method(prototype, 'send', function ({ messages: [message] }) {
+          return send.call(this, { topic, messages: [rebuild(message)] })
+        })
+        log.push(await delivered(producer.send({ topic, messages: [{ key, value: null }] })))
+        t.mock.reset()
+      }
+      return log
+    },
+    async 'a tracer on both layers of the client'(t, producer) {
+      const outer = t.mock.method(Object.getPrototypeOf(producer), 'send')
+      const inner = t.mock.method(Object.getPrototypeOf(producer._getInternalClient()), 'produce')
+      const sent = record()
+      const log = [await delivered(producer.send(sent)), outer.mock.calls[0].arguments[0] === sent]
+      log.push(
+        sent,
+        inner.mock.calls.map((call) => call.arguments.slice(0, 5)),
+      )
+      t.mock.reset()
+      return log
+    },
+  }
+  if (functionName === 'setPartitioner') Object.assign(programs, innerPrograms)
+
   for (const [description, program] of Object.entries(programs)) {
-    test(`${client}: ${description} works as without the KafkaJS-style wrapper`, async (t) => {
+    test(`${client}: ${description} works as without the KafkaJS-style ${functionName}`, async (t) => {
       const expected = await program(t, await connect(t, JAVA_CONFIG))
       assert.deepEqual(
-        await program(t, partitionedKafkaJS(await connect(t, {}), OPTIONS)),
+        await program(t, confluentDropIn[functionName](await connect(t, {}), OPTIONS)),
         expected,
       )
     })

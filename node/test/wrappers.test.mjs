@@ -1,32 +1,24 @@
 // Runs the programs of `wrapper_programs.mjs` on test doubles, because the real clients take
 // minutes to compile.
 
-import { EventEmitter } from 'node:events'
+import { FUNCTION_NAMES, ProducerDouble } from './both_functions.mjs'
 import { testKafkaJSPrograms, testProducerPrograms } from './wrapper_programs.mjs'
 
 /** Where librdkafka's partitioners put the key `user-3` among 6 partitions. */
 const PARTITIONS = { murmur2_random: 5, consistent_random: 0 }
 
-class Producer extends EventEmitter {
+class Producer extends ProducerDouble {
   constructor(config) {
-    super()
+    super((topic, given, value, key, timestamp, opaque) => {
+      const partition = given < 0 ? PARTITIONS[config.partitioner ?? 'consistent_random'] : given
+      setImmediate(() => this.emit('delivery-report', null, { partition, opaque }))
+    })
     this.globalConfig = config
     this.topicConfig = config
   }
 
-  isConnected() {
-    return true
-  }
-
   getMetadata({ topic }, done) {
     done(null, { topics: [{ name: topic, partitions: { length: 6 } }] })
-  }
-
-  produce(topic, given, value, key, timestamp, opaque) {
-    const { partitioner = 'consistent_random' } = this.topicConfig
-    const partition = (given ?? -1) < 0 ? PARTITIONS[partitioner] : given
-    setImmediate(() => this.emit('delivery-report', null, { partition, opaque }))
-    return true
   }
 }
 
@@ -62,5 +54,7 @@ class KafkaJSProducer {
   }
 }
 
-testProducerPrograms('a test double', Producer, (t, Class, config) => new Class(config))
-testKafkaJSPrograms('a test double', (t, config) => new KafkaJSProducer(config))
+for (const name of FUNCTION_NAMES) {
+  testProducerPrograms('a test double', name, Producer, (t, Class, config) => new Class(config))
+  testKafkaJSPrograms('a test double', name, (t, config) => new KafkaJSProducer(config))
+}

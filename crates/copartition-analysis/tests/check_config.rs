@@ -313,7 +313,7 @@ fn check_config_understands_the_drop_in_line() -> TestResult {
     assert_eq!(checked_count, 80);
 
     for (client, call) in [
-        ("node-rdkafka", "require('copartition/node-rdkafka').partitioned(producer, 'java')"),
+        ("node-rdkafka", "require('copartition/node-rdkafka').setPartitioner(producer, 'java')"),
         ("rdkafka", r#"copartition_rdkafka::Partitioner::named("java", "client")?"#),
     ] {
         assert_eq!(partitioner_name(&check_config(client, &[call])?), "java", "{call}");

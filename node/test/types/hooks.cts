@@ -41,3 +41,26 @@ confluent.partitioned(producer, { topics: 'orders' })
 confluent.partitioned(producer, { topics: new Map([['orders', 'java']]) })
 // @ts-expect-error A topic's partitioner must be a name.
 confluent.partitioned(producer, { topics: { orders: 5 } })
+
+confluent.setPartitioner(producer, { topics })
+confluent.setPartitioner(producer, 'java', { topics })
+void rdkafka.setPartitioner(producer, { topics }).fetchPartitionCount('orders')
+void rdkafka.setPartitioner(producer, 'java').fetchPartitionCount('orders')
+// @ts-expect-error A name or topics is required.
+confluent.setPartitioner(producer)
+// @ts-expect-error A name or topics is required.
+rdkafka.setPartitioner(producer, { unassigned: 'error' })
+
+// This getter's result has whatever type the caller expects, as in the npm package `config`.
+declare const config: { get<Value>(path: string): Value }
+kafkajs.createPartitioner('java', config.get('options'))
+kafkajs.createPartitioner('java', { topics: config.get('topics') })
+platformatic.partitioner('java', config.get('options'))
+confluent.partitioned(producer, config.get('partitioner'))
+confluent.partitioned(producer, 'java', config.get('options'))
+confluent.setPartitioner(producer, config.get('options'))
+confluent.setPartitioner(producer, 'java', config.get('options'))
+rdkafka.partitioned(producer, config.get('partitioner'))
+rdkafka.partitioned(producer, 'java', config.get('options'))
+rdkafka.setPartitioner(producer, config.get('options'))
+rdkafka.setPartitioner(producer, { topics: config.get('topics') })

@@ -1,8 +1,8 @@
 // Compiled by `tsc --strict` beside the types of the clients on librdkafka, never run.
 
 import confluent from '@confluentinc/kafka-javascript'
-import { partitioned as partitionedKafkaJS } from 'copartition/confluent'
-import { partitioned } from 'copartition/node-rdkafka'
+import { partitioned as partitionedKafkaJS, setPartitioner as setKafkaJSPartitioner } from 'copartition/confluent'
+import { partitioned, setPartitioner } from 'copartition/node-rdkafka'
 import rdkafka from 'node-rdkafka'
 
 const kafka = new confluent.KafkaJS.Kafka({ 'bootstrap.servers': 'a:1' })
@@ -22,6 +22,10 @@ void [same, count, styled.fetchPartitionCount('t')]
 const topics = { orders: 'java' }
 void partitionedKafkaJS(kafka.producer(), { topics }).connect()
 void partitioned(own, { topics, unassigned: 'error' }).fetchPartitionCount('orders')
+void setKafkaJSPartitioner(kafka.producer(), { topics }).connect()
+const stream = rdkafka.Producer.createWriteStream({}, {}, { objectMode: true })
+void setPartitioner(stream.producer, { topics }).fetchPartitionCount('orders')
+setPartitioner(own, 'java').setKeySerializer(String)
 // @ts-expect-error options without a name need topics
 partitioned(own, { unassigned: 'error' })
 

@@ -232,20 +232,20 @@ static DROP_INS: &[DropInTemplate] = &[
     },
     DropInTemplate {
         client: "confluent-kafka-javascript",
-        line: "producer = require('copartition/confluent').partitioned(producer, 'NAME')",
-        imports: "import { partitioned } from 'copartition/confluent'",
-        full_code: Some("producer = partitioned(producer, 'NAME')"),
+        line: "require('copartition/confluent').setPartitioner(producer, 'NAME')",
+        imports: "import { setPartitioner } from 'copartition/confluent'",
+        full_code: Some("setPartitioner(producer, 'NAME')"),
         location: "right after you create the producer",
         is_javascript: true,
         ..TEMPLATE_DEFAULTS
     },
     DropInTemplate {
         client: "node-rdkafka",
-        line: "producer = require('copartition/node-rdkafka').partitioned(producer, 'NAME')\n\
+        line: "require('copartition/node-rdkafka').setPartitioner(producer, 'NAME')\n\
              await producer.fetchPartitionCount(topic) // for each topic, after the event 'ready'",
-        imports: "import { partitioned } from 'copartition/node-rdkafka'",
+        imports: "import { setPartitioner } from 'copartition/node-rdkafka'",
         full_code: Some(
-            "producer = partitioned(producer, 'NAME')\n\
+            "setPartitioner(producer, 'NAME')\n\
              await producer.fetchPartitionCount(topic) // for each topic, after the event 'ready'",
         ),
         location: "in an async function, before the first produce(); topic is the topic's name",

@@ -123,7 +123,7 @@ def node(name, own_line, before=""):
     return send
 
 
-PLAIN_NODE_RDKAFKA = """let producer = new rdkafka.Producer(settings)
+PLAIN_NODE_RDKAFKA = """const producer = new rdkafka.Producer(settings)
 producer.setPollInterval(10)
 producer.connect()
 await once(producer, 'ready')
@@ -214,7 +214,7 @@ PRODUCERS = {
     "aiokafka": python("aiokafka"),
     "confluent-kafka": python("confluent-kafka", r"copartition\.confluent\.Producer.*"),
     "confluent-kafka-javascript": node(
-        "confluent-kafka-javascript", "const producer = .*", "let producer = kafka.producer()\n"
+        "confluent-kafka-javascript", "const producer = .*", "const producer = kafka.producer()\n"
     ),
     "debezium": connect,
     "faststream.kafka": faststream,

@@ -73,11 +73,12 @@ def test_python(kind, new_topic, like_java, like_plain):
         ("confluent-kafka-javascript", "@confluentinc/kafka-javascript", 11),
     ],
 )
-def test_node(client, package, places, new_topic, like_java):
+@pytest.mark.parametrize("function", ["setPartitioner", "partitioned"])
+def test_node(client, package, places, function, new_topic, like_java):
     program = next(entry for entry in DROP_INS if entry["name"].startswith(f"{client}@"))
     listed, other = new_topic(7), new_topic(7)
     script = TARGET.parent / "tests/interop/clients/node/configured_topics.mjs"
-    arguments = [package, listed.bootstrap_servers, listed.name, other.name, "fnv1a"]
+    arguments = [package, listed.bootstrap_servers, listed.name, other.name, "fnv1a", function]
     output = subprocess.check_output(
         [program["command"][0], script, *arguments], cwd=program["folder"], timeout=SECONDS
     )

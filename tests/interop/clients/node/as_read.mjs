@@ -4,7 +4,12 @@
 import { createInterface } from 'node:readline'
 import { setTimeout } from 'node:timers/promises'
 
-export const [kind, bootstrap, defaultTopic, partitioner, unassigned] = process.argv.slice(-5)
+export const [bootstrap, defaultTopic, partitioner, unassigned] = process.argv.slice(-4)
+
+/** For the clients on librdkafka, a KIND that ends in `-partitioned` selects that function. */
+export const [kind, functionName = 'setPartitioner'] = process.argv
+  .at(-5)
+  .split(/-(?=partitioned$)/)
 
 /** How long a record is tried. */
 export const giveUpMs = Number(process.env.GIVE_UP_MS ?? 120_000)

@@ -5,7 +5,7 @@
 import { createRequire } from 'node:module'
 import { promisify } from 'node:util'
 
-const [clientName, bootstrap, listed, other, setting] = process.argv.slice(2)
+const [clientName, bootstrap, listed, other, setting, functionName] = process.argv.slice(2)
 const require = createRequire(`${process.cwd()}/`)
 const client = require(clientName)
 const common = { 'bootstrap.servers': bootstrap, log_level: 0, 'linger.ms': 0 }
@@ -22,7 +22,7 @@ async function sendKeys(sendOne) {
 
 const callbackStyle = (globalConfig, topicConfig) => async (args) => {
   const plain = new client.Producer({ ...common, ...globalConfig, dr_cb: true }, topicConfig)
-  const producer = args ? require('copartition/node-rdkafka').partitioned(plain, ...args) : plain
+  const producer = args ? require('copartition/node-rdkafka')[functionName](plain, ...args) : plain
   producer.setPollInterval(1)
   await promisify(producer.connect).call(producer, {})
   await producer.fetchPartitionCount?.(listed)
@@ -36,7 +36,7 @@ const callbackStyle = (globalConfig, topicConfig) => async (args) => {
 
 const promiseStyle = (kafkaConfig, producerConfig) => async (args) => {
   const plain = new client.KafkaJS.Kafka({ ...common, ...kafkaConfig }).producer(producerConfig)
-  const producer = args ? require('copartition/confluent').partitioned(plain, ...args) : plain
+  const producer = args ? require('copartition/confluent')[functionName](plain, ...args) : plain
   await producer.connect()
   const partitions = await sendKeys(async (topic, key) => {
     const [report] = await producer.send({ topic, messages: [{ key, value: '0' }] })

@@ -3,11 +3,12 @@
 
 import { setTimeout } from 'node:timers/promises'
 import kafka from '@confluentinc/kafka-javascript'
-import { partitioned } from 'copartition/confluent'
+import dropIn from 'copartition/confluent'
 import {
   bootstrap,
   dropInArguments,
   follow,
+  functionName,
   kind,
   librdkafka,
   own,
@@ -53,7 +54,7 @@ function login() {
   }
 }
 
-const wrap = (client) => (own ? client : partitioned(client, ...dropInArguments()))
+const wrap = (client) => (own ? client : dropIn[functionName](client, ...dropInArguments()))
 const producer = await retried(async () => {
   const common = TOKEN_PROVIDER ? login() : {}
   const client = new kafka.KafkaJS.Kafka(common).producer({ ...librdkafka, ...settings })

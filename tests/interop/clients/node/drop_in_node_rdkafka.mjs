@@ -1,11 +1,12 @@
 // Sends with node-rdkafka as it reads: see as_read.mjs. The kind is the producer's class.
 
 import { promisify } from 'node:util'
-import { partitioned } from 'copartition/node-rdkafka'
+import dropIn from 'copartition/node-rdkafka'
 import kafka from 'node-rdkafka'
 import {
   dropInArguments,
   follow,
+  functionName,
   kind,
   librdkafka,
   listedTopic,
@@ -19,7 +20,7 @@ const TIMEOUT = 60_000
 // After a failed `connect`, the same producer would emit each report twice.
 const producer = await retried(async () => {
   const client = new kafka[kind]({ ...librdkafka, dr_msg_cb: true })
-  const made = own ? client : partitioned(client, ...dropInArguments())
+  const made = own ? client : dropIn[functionName](client, ...dropInArguments())
   await promisify(made.connect).call(made, {})
   return made
 })

@@ -1,0 +1,94 @@
+// @ts-check
+'use strict'
+
+// Gives `setPartitioner` access to the inside of a producer of node-rdkafka or
+// @confluentinc/kafka-javascript. Only single producers are changed, and never their classes.
+//
+// In both packages, a `Producer` keeps its C++ object, the "native client", in the private member
+// `_client`, also across reconnects. Every record passes through that object's `produce` with its
+// final key, whichever subclass, decorator or stream has sent it.
+
+/** @typedef {Record<string | symbol, any>} Producer */
+
+/** Records which function has set up a producer. All copies of this package share the symbol. */
+const CLAIMED_BY = Symbol.for('copartition.claimedBy')
+
+/**
+ * Returns the native client of a `Producer` or a `HighLevelProducer`, or throws if it has none.
+ *
+ * @param {Producer} producer
+ * @returns {Producer}
+ */
+function getNativeClient(producer) {
+  if (typeof producer._client?.produce !== 'function') throw missingMemberError('_client.produce')
+  return producer._client
+}
+
+/**
+ * Creates the error for a producer that lacks one of the real clients' private members.
+ *
+ * @param {string} member
+ */
+function missingMemberError(member) {
+  const message =
+    `setPartitioner needs the client's private member ${member}, which this producer lacks. ` +
+    'It is tested with node-rdkafka 3.6.1 and @confluentinc/kafka-javascript 1.11.1. ' +
+    "Pass the client's own producer, and do not call setPartitioner on a test double"
+  return Object.assign(new TypeError(message), { code: 'key_type' })
+}
+
+/**
+ * Marks a producer as set up by a function, and throws if two partitioners would then compete for
+ * its records. Only `partitioned` may be repeated, because each of its wrappers is separate.
+ *
+ * @param {Producer} producer
+ * @param {'setPartitioner' | 'partitioned'} functionName
+ */
+function claimProducer(producer, functionName) {
+  const earlier = producer[CLAIMED_BY]
+  if (earlier === 'setPartitioner' || (earlier === 'partitioned' && functionName !== earlier)) {
+    const message =
+      `${earlier} has already been called for this producer: call only setPartitioner, once, ` +
+      "and list each topic's partitioner in topics"
+    throw Object.assign(new TypeError(message), { code: 'input' })
+  }
+  // Unlike `Object.defineProperty`, this accepts a frozen producer, which `partitioned` can wrap.
+  Reflect.defineProperty(producer, CLAIMED_BY, { value: functionName, configurable: true })
+}
+
+/**
+ * Routes the calls of an object's method through `interceptor`, if the object has that method.
+ * An inherited method is looked up at each call, so that a tracer can still patch the class.
+ *
+ * @param {Producer} object
+ * @param {string} name
+ * @param {(callOriginal: (...args: any[]) => any, ...args: any[]) => unknown} interceptor
+ */
+function interceptMethod(object, name, interceptor) {
+  if (typeof object[name] !== 'function') return
+
+  const ownMethod = Object.hasOwn(object, name) ? object[name] : undefined
+  /** @param {unknown[]} args */
+  const callOriginal = (...args) =>
+    (ownMethod ?? Object.getPrototypeOf(object)[name]).apply(object, args)
+  defineMethod(object, name, (...args) => interceptor(callOriginal, ...args))
+}
+
+/**
+ * Adds or replaces a method of one object. Like a class's method, an added one is not enumerable.
+ *
+ * @param {Producer} object
+ * @param {string} name
+ * @param {(...args: any[]) => unknown} method
+ */
+function defineMethod(object, name, method) {
+  Object.defineProperty(object, name, { value: method, writable: true, configurable: true })
+}
+
+module.exports = {
+  claimProducer,
+  defineMethod,
+  getNativeClient,
+  interceptMethod,
+  missingMemberError,
+}
