@@ -13,7 +13,7 @@ import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 
 const [project, dropIn, functionName, bootstrap, topic, records, variant] = process.argv.slice(2)
-const require = createRequire(resolve(project, 'package.json'))
+const load = createRequire(resolve(project, 'package.json'))
 const config = { 'bootstrap.servers': bootstrap, log_level: 0 }
 const topicConfig = variant === 'built-in' ? { partitioner: 'murmur2_random' } : {}
 const value = Buffer.alloc(100, 'v')
@@ -22,11 +22,11 @@ const keys = Array.from({ length: Number(records) }, (_, index) => `${index}`.pa
 /** @param {any} producer */
 function install(producer) {
   if (variant === 'built-in') return producer
-  return require(`copartition/${dropIn}`)[functionName](producer, 'java')
+  return load(`copartition/${dropIn}`)[functionName](producer, 'java')
 }
 
 async function connectConfluent() {
-  const { KafkaJS } = require('@confluentinc/kafka-javascript')
+  const { KafkaJS } = load('@confluentinc/kafka-javascript')
   const producer = install(new KafkaJS.Kafka(config).producer(topicConfig))
   await producer.connect()
   const sendAll = () => producer.send({ topic, messages: keys.map((key) => ({ key, value })) })
@@ -34,7 +34,7 @@ async function connectConfluent() {
 }
 
 async function connectRdkafka() {
-  const { Producer } = require('node-rdkafka')
+  const { Producer } = load('node-rdkafka')
   const producer = install(new Producer(config, topicConfig))
   await once(producer.connect(), 'ready')
   await producer.fetchPartitionCount?.(topic)
