@@ -4,7 +4,9 @@
 //! Java embeds the core as a WebAssembly module, and Go as source code that wasm2go translates from
 //! that module. Both files are committed, so that their users do not need Rust.
 
+use std::ffi::OsString;
 use std::path::Path;
+use std::process::Command;
 
 use crate::error::{Error, Result};
 use crate::files::{read, write};
@@ -46,7 +48,7 @@ pub fn regenerate(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
     run_step(WASM_MODULE, || {
         cargo.args(["build", "--package", "copartition-embed", "--profile", "embed"]);
         cargo.args(["--target", WASM_TARGET]);
-        cargo.env("CARGO_ENCODED_RUSTFLAGS", [STACK_SIZE_FLAG, NO_UNROLLING_FLAG].join("\x1f"));
+        pin_build_settings(&mut cargo, std::env::vars_os().map(|(name, _)| name));
         run(&mut cargo)?;
 
         let path = workspace.target_path(WASM_TARGET).join("embed/copartition_embed.wasm");
@@ -66,4 +68,35 @@ pub fn regenerate(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
         let source = workspace.path(GO_SOURCE);
         write(&source, read(&source)? + GO_CONSTRUCTOR)
     })
+}
+
+/// Overrides or removes the inherited environment variables that would change the committed files.
+fn pin_build_settings(cargo: &mut Command, inherited: impl IntoIterator<Item = OsString>) {
+    for name in inherited {
+        if name.to_string_lossy().starts_with("CARGO_PROFILE_") {
+            cargo.env_remove(name);
+        }
+    }
+    // These two take precedence over `RUSTFLAGS`, `CARGO_BUILD_*` and cargo's configuration files.
+    cargo.env("CARGO_INCREMENTAL", "0");
+    cargo.env("CARGO_ENCODED_RUSTFLAGS", [STACK_SIZE_FLAG, NO_UNROLLING_FLAG].join("\x1f"));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::process::capture_stdout;
+
+    #[test]
+    fn a_contributors_build_settings_do_not_reach_cargo() -> Result {
+        let settings = ["CARGO_INCREMENTAL", "CARGO_PROFILE_RELEASE_OPT_LEVEL", "CARGO_BUILD_JOBS"];
+        let mut env = Command::new("env");
+        env.env_clear().envs(settings.map(|name| (name, "1")));
+        pin_build_settings(&mut env, settings.map(OsString::from));
+
+        let output = capture_stdout(&mut env)?;
+        let unchanged: Vec<&str> = output.lines().filter(|line| line.ends_with("=1")).collect();
+        assert_eq!(unchanged, ["CARGO_BUILD_JOBS=1"]);
+        Ok(())
+    }
 }

@@ -21,7 +21,7 @@ func New() *Module {
 	m := new(Module)
 	m.t0 = make([]any, 109)
 	m.memory = make([]byte, 0x30000)
-	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn44, m.fn39, m.fn194, m.fn193, m.fn73, m.fn203, m.fn176, m.fn204, m.fn184, m.fn201, m.fn202, m.fn186, m.fn3, m.fn1, m.fn46, m.fn0, m.fn81, m.fn82, m.fn83, m.fn84, m.fn80, m.fn85, m.fn86, m.fn87, m.fn88, m.fn89, m.fn90, m.fn187, m.fn188, m.fn189, m.fn140, m.fn142, m.fn135, m.fn136, m.fn97, m.fn98, m.fn104, m.fn114, m.fn115, m.fn93, m.fn95, m.fn99, m.fn100, m.fn103, m.fn102, m.fn133, m.fn134, m.fn139, m.fn137, m.fn138, m.fn105, m.fn117, m.fn118, m.fn119, m.fn120, m.fn116, m.fn111, m.fn110, m.fn112, m.fn146, m.fn147, m.fn148, m.fn154, m.fn155, m.fn143, m.fn144, m.fn149, m.fn150, m.fn129, m.fn130, m.fn151, m.fn101, m.fn152, m.fn153, m.fn91, m.fn131, m.fn123, m.fn124, m.fn106, m.fn107, m.fn121, m.fn122, m.fn132, m.fn113, m.fn125, m.fn126, m.fn127, m.fn128, m.fn141, m.fn108, m.fn109, m.fn221, m.fn222, m.fn223, m.fn224, m.fn225, m.fn226, m.fn227, m.fn214, m.fn215, m.fn216, m.fn217, m.fn209, m.fn210, m.fn220}}
+	m.elements = [][]any{{m.fn5, m.fn6, m.fn7, m.fn43, m.fn39, m.fn196, m.fn195, m.fn72, m.fn205, m.fn178, m.fn206, m.fn186, m.fn203, m.fn204, m.fn188, m.fn3, m.fn1, m.fn45, m.fn0, m.fn82, m.fn83, m.fn84, m.fn85, m.fn81, m.fn86, m.fn87, m.fn88, m.fn89, m.fn90, m.fn91, m.fn189, m.fn190, m.fn191, m.fn141, m.fn143, m.fn136, m.fn137, m.fn98, m.fn99, m.fn105, m.fn115, m.fn116, m.fn94, m.fn96, m.fn100, m.fn101, m.fn104, m.fn103, m.fn134, m.fn135, m.fn140, m.fn138, m.fn139, m.fn106, m.fn118, m.fn119, m.fn120, m.fn121, m.fn117, m.fn112, m.fn111, m.fn113, m.fn147, m.fn148, m.fn149, m.fn155, m.fn156, m.fn144, m.fn145, m.fn150, m.fn151, m.fn130, m.fn131, m.fn152, m.fn102, m.fn153, m.fn154, m.fn92, m.fn132, m.fn124, m.fn125, m.fn107, m.fn108, m.fn122, m.fn123, m.fn133, m.fn114, m.fn126, m.fn127, m.fn128, m.fn129, m.fn142, m.fn109, m.fn110, m.fn221, m.fn222, m.fn223, m.fn224, m.fn225, m.fn226, m.fn227, m.fn214, m.fn215, m.fn216, m.fn217, m.fn209, m.fn210, m.fn220}}
 	table_init(m.t0, m.elements[0], i32(1), 0, len(m.elements[0]))
 	m.elements[0] = nil
 	memory_init(m.memory, data0, uint32(i32(0x8000)), 0, len(data0))
@@ -153,7 +153,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn52(t2, t4, t3, v2)
+	m.fn51(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -358,7 +358,7 @@ l4:
 	if v4 > i64(-1) {
 		p17 = 1
 	}
-	t18 := m.fn196(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
+	t18 := m.fn198(t16, p17, i32(1), i32(0), v2+i32(12)+v3, i32(20)-v3)
 	v3 = t18
 	m.g0 = v2 + i32(32)
 	return v3
@@ -433,7 +433,7 @@ l3:
 		mem[uint32(t14+v3)] = byte(t15)
 	}
 l5:
-	t16 := m.fn196(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t16 := m.fn198(v1, int32(uint32(v4^i32(-1))>>31), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t16
 	m.g0 = v2 + i32(16)
 	return v3
@@ -442,7 +442,7 @@ func (m *Module) fn7(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
-	t2 := m.fn43(v1, t0, t1)
+	t2 := m.fn157(v1, t0, t1)
 	return t2
 }
 func (m *Module) fn8(v0, v1, v2 int32) {
@@ -518,7 +518,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 				}
 				v4 = v5 << 1
 				if v4 <= i32(-1) {
-					m.fn50()
+					m.fn49()
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -532,7 +532,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 			v4 = i32(0)
 			goto l9
 		l8:
-			t10 := m.fn49(v4)
+			t10 := m.fn48(v4)
 			mem = m.memory
 			v6 = t10
 			if v6 == 0 {
@@ -545,7 +545,7 @@ func (m *Module) fn8(v0, v1, v2 int32) {
 		store32(mem, uint64(uint32(v3))+8, uint32(i32(0)))
 		store32(mem, uint64(uint32(v3))+4, uint32(v6))
 		store32(mem, uint32(v3), uint32(v4))
-		t11 := m.fn45(v3, i32(35584), v1, v2)
+		t11 := m.fn44(v3, i32(35584), v1, v2)
 		mem = m.memory
 		if t11 == 0 {
 			goto l11
@@ -599,7 +599,7 @@ func (m *Module) fn9(v0 int32) {
 				return
 			}
 		l2:
-			m.fn205(v1, v2)
+			m.fn74(v1, v2)
 			mem = m.memory
 		}
 	l0:
@@ -673,7 +673,7 @@ func (m *Module) fn9(v0 int32) {
 			}
 			t9 := v3
 			v2 = v2 & i32(-8)
-			m.fn205(t9, v2)
+			m.fn74(t9, v2)
 			mem = m.memory
 			t10 := v1
 			v0 = v2 + v0
@@ -923,7 +923,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							store32(mem, uint64(uint32(v5))+4, uint32(v6|i32(3)))
 							t14 := int32(load32(mem, uint64(uint32(v7))+4))
 							store32(mem, uint64(uint32(v7))+4, uint32(t14|i32(1)))
-							m.fn206(v5, v6)
+							m.fn75(v5, v6)
 							mem = m.memory
 							goto l10
 						}
@@ -982,7 +982,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 							if uint32(v6) < uint32(v8) {
 								goto l5
 							}
-							m.fn205(v7, v5)
+							m.fn74(v7, v5)
 							mem = m.memory
 							{
 								v7 = v6 - v8
@@ -1001,7 +1001,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 								v6 = v9 + v6
 								t8 := int32(load32(mem, uint64(uint32(v6))+4))
 								store32(mem, uint64(uint32(v6))+4, uint32(t8|i32(1)))
-								m.fn206(v5, v7)
+								m.fn75(v5, v7)
 								mem = m.memory
 								goto l10
 							}
@@ -1037,7 +1037,7 @@ func (m *Module) fn10(v0, v1, v2, v3 int32) int32 {
 		}
 		return v0
 	l5:
-		t17 := m.fn49(v3)
+		t17 := m.fn48(v3)
 		mem = m.memory
 		v6 = t17
 		if v6 == 0 {
@@ -1070,15 +1070,15 @@ l3:
 	return v1
 }
 func (m *Module) fn11(v0, v1, v2 int32) {
-	m.fn51(v0, v1<<1|i32(1), v2)
+	m.fn50(v0, v1<<1|i32(1), v2)
 	panic("unreachable")
 }
 func (m *Module) fn12(v0, v1 int32) {
 	if v0 == 0 {
-		m.fn50()
+		m.fn49()
 		panic("unreachable")
 	}
-	m.fn75(v0, v1)
+	m.fn76(v0, v1)
 	panic("unreachable")
 }
 func (m *Module) fn13(v0, v1, v2 int32, v3 int64) int32 {
@@ -1837,7 +1837,7 @@ func (m *Module) fn16(v0, v1, v2 int32) {
 	v4 = int64(uint32(i32(4))) << 32
 	store64(mem, uint64(uint32(t1))+24, uint64(v4|int64(uint32(v3+i32(8)))))
 	store64(mem, uint64(uint32(v3))+16, uint64(v4|int64(uint32(v3+i32(12)))))
-	m.fn51(i32(32925), v3+i32(16), v2)
+	m.fn50(i32(32925), v3+i32(16), v2)
 	panic("unreachable")
 }
 func (m *Module) fn17(v0, v1, v2, v3 int32) int32 {
@@ -2057,7 +2057,7 @@ func (m *Module) fn20(v0, v1, v2, v3, v4 int32) {
 l2:
 	t3 := int32(load32(mem, uint64(uint32(v1))+16))
 	t4 := int32(load32(mem, uint64(uint32(v1))+20))
-	m.fn192(v0, t3, t4, v3, v2)
+	m.fn194(v0, t3, t4, v3, v2)
 }
 func (m *Module) fn21(v0 int32) {
 	var v1, v2, v3, v4 int32
@@ -3587,7 +3587,7 @@ l1:
 	{
 	l5:
 		{
-			m.fn156(v3+i32(16), i32(64), v1, v6)
+			m.fn158(v3+i32(16), i32(64), v1, v6)
 			mem = m.memory
 			t5 := int32(load32(mem, uint64(uint32(v3))+16))
 			if t5 != i32(1) {
@@ -4971,7 +4971,7 @@ l19:
 	m.g0 = v3 + i32(64)
 	return
 l16:
-	m.fn158(v8, v9, i32(0), v2, i32(78504))
+	m.fn160(v8, v9, i32(0), v2, i32(78504))
 	panic("unreachable")
 }
 func (m *Module) fn28(v0, v1 int32) int32 {
@@ -6238,7 +6238,7 @@ func (m *Module) fn30(v0, v1 int32) {
 				v14 = i32(0)
 				goto l4
 			l2:
-				m.fn157(v2+i32(8), v10, v11, v12)
+				m.fn159(v2+i32(8), v10, v11, v12)
 				mem = m.memory
 				t19 := int32(load32(mem, uint64(uint32(v2))+12))
 				v13 = t19
@@ -6541,7 +6541,7 @@ func (m *Module) fn32(v0, v1 int32) int32 {
 					if uint32(t7) <= uint32(t5-v4) {
 						goto l4
 					}
-					m.fn160(v1, v4, v0, i32(1), i32(1))
+					m.fn162(v1, v4, v0, i32(1), i32(1))
 					mem = m.memory
 					t8 := int32(load32(mem, uint64(uint32(v1))+8))
 					v4 = t8
@@ -6571,7 +6571,7 @@ func (m *Module) fn32(v0, v1 int32) int32 {
 			t13 := int32(load32(mem, uint64(uint32(v0))+132184))
 			store32(mem, uint32(v2), uint32(t13))
 			store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v2))))
-			t14 := m.fn45(v1, i32(78480), i32(32788), v2+i32(8))
+			t14 := m.fn44(v1, i32(78480), i32(32788), v2+i32(8))
 			mem = m.memory
 			v0 = t14
 			goto l7
@@ -6583,7 +6583,7 @@ func (m *Module) fn32(v0, v1 int32) int32 {
 				if uint32(t15-v4) > uint32(i32(18)) {
 					goto l8
 				}
-				m.fn160(v1, v4, i32(19), i32(1), i32(1))
+				m.fn162(v1, v4, i32(19), i32(1), i32(1))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t17
@@ -6608,7 +6608,7 @@ func (m *Module) fn32(v0, v1 int32) int32 {
 				if uint32(t22-v4) > uint32(i32(5)) {
 					goto l9
 				}
-				m.fn160(v1, v4, i32(6), i32(1), i32(1))
+				m.fn162(v1, v4, i32(6), i32(1), i32(1))
 				mem = m.memory
 				t24 := int32(load32(mem, uint64(uint32(v1))+8))
 				v4 = t24
@@ -6640,7 +6640,7 @@ func (m *Module) fn33(v0, v1, v2, v3, v4 int32) {
 	store32(mem, uint64(uint32(v5))+8, uint32(v2))
 	store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v5+i32(8)))))
 	store64(mem, uint64(uint32(v5))+16, uint64(int64(uint32(i32(7)))<<32|int64(uint32(v5))))
-	m.fn51(i32(33327), v5+i32(16), v4)
+	m.fn50(i32(33327), v5+i32(16), v4)
 	panic("unreachable")
 }
 func (m *Module) fn34(v0, v1, v2, v3 int32) {
@@ -6657,7 +6657,7 @@ func (m *Module) fn34(v0, v1, v2, v3 int32) {
 		v5 = int64(uint32(i32(4))) << 32
 		store64(mem, uint64(uint32(t1))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn51(i32(33121), v4+i32(16), v3)
+		m.fn50(i32(33121), v4+i32(16), v3)
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -6668,7 +6668,7 @@ func (m *Module) fn34(v0, v1, v2, v3 int32) {
 		v5 = int64(uint32(i32(4))) << 32
 		store64(mem, uint64(uint32(t2))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn51(i32(33178), v4+i32(16), v3)
+		m.fn50(i32(33178), v4+i32(16), v3)
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -6678,14 +6678,14 @@ func (m *Module) fn34(v0, v1, v2, v3 int32) {
 		store32(mem, uint64(uint32(v4))+12, uint32(v2))
 		store64(mem, uint64(uint32(v4))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 		store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-		m.fn51(i32(33178), v4+i32(16), v3)
+		m.fn50(i32(33178), v4+i32(16), v3)
 		panic("unreachable")
 	}
 	store32(mem, uint64(uint32(v4))+8, uint32(v0))
 	store32(mem, uint64(uint32(v4))+12, uint32(v1))
 	store64(mem, uint64(uint32(v4))+24, uint64(v5|int64(uint32(v4+i32(12)))))
 	store64(mem, uint64(uint32(v4))+16, uint64(v5|int64(uint32(v4+i32(8)))))
-	m.fn51(i32(32846), v4+i32(16), v3)
+	m.fn50(i32(32846), v4+i32(16), v3)
 	mem = m.memory
 	panic("unreachable")
 }
@@ -6707,7 +6707,7 @@ func (m *Module) fn35(v0, v1, v2 int32) {
 				}
 				t2 := int32(load32(mem, uint64(uint32(v3))+16))
 				t3 := int32(load32(mem, uint64(uint32(v3))+20))
-				t4 := m.fn61(t2, t3)
+				t4 := m.fn60(t2, t3)
 				mem = m.memory
 				if t4 != 0 {
 					goto l1
@@ -6836,7 +6836,7 @@ func (m *Module) fn35(v0, v1, v2 int32) {
 				}
 			}
 		l0:
-			m.fn159(v3+i32(4), v1, v2)
+			m.fn161(v3+i32(4), v1, v2)
 			mem = m.memory
 			goto l9
 		l1:
@@ -6857,7 +6857,7 @@ func (m *Module) fn35(v0, v1, v2 int32) {
 					if t21 != v9 {
 						goto l10
 					}
-					m.fn160(v3+i32(56), v7, i32(1), i32(1), i32(1))
+					m.fn162(v3+i32(56), v7, i32(1), i32(1), i32(1))
 					mem = m.memory
 					t22 := int32(load32(mem, uint64(uint32(v3))+56))
 					v9 = t22
@@ -6875,7 +6875,7 @@ func (m *Module) fn35(v0, v1, v2 int32) {
 					if v8 != v9 {
 						goto l11
 					}
-					m.fn160(v3+i32(56), v9, i32(1), i32(1), i32(1))
+					m.fn162(v3+i32(56), v9, i32(1), i32(1), i32(1))
 					mem = m.memory
 					t26 := int32(load32(mem, uint64(uint32(v3))+60))
 					v4 = t26
@@ -6904,7 +6904,7 @@ func (m *Module) fn35(v0, v1, v2 int32) {
 			store32(mem, uint64(uint32(v3))+64, uint32(i32(128008)))
 			store32(mem, uint64(uint32(v3))+60, uint32(i32(6)))
 			store32(mem, uint64(uint32(v3))+56, uint32(i32(91488)))
-			m.fn161(v3+i32(44), v3+i32(56), i32(4), i32(88612), i32(2))
+			m.fn163(v3+i32(44), v3+i32(56), i32(4), i32(88612), i32(2))
 			mem = m.memory
 			store64(mem, uint64(uint32(v3))+104, uint64(int64(uint32(i32(3)))<<32|int64(uint32(i32(88636)))))
 			t31 := v3
@@ -6984,7 +6984,7 @@ func (m *Module) fn35(v0, v1, v2 int32) {
 		t45 := v2
 		v7 = t42
 		t46 := int32(load32(mem, uint64(uint32(v3))+12))
-		m.fn162(t43, t44, t45, v7, t46)
+		m.fn164(t43, t44, t45, v7, t46)
 		mem = m.memory
 		{
 			t47 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -7726,7 +7726,7 @@ func (m *Module) fn39(v0, v1 int32) int32 {
 		t10 := int32(load32(mem, uint64(uint32(v0))+4))
 		store32(mem, uint64(uint32(v2))+4, uint32(t10))
 		store64(mem, uint64(uint32(v2))+8, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v2+i32(4)))))
-		t11 := m.fn45(v3, v1, i32(34868), v2+i32(8))
+		t11 := m.fn44(v3, v1, i32(34868), v2+i32(8))
 		v1 = t11
 	}
 l1:
@@ -7739,7 +7739,7 @@ func (m *Module) fn40(v0 int32) {
 	v1 = t0 - i32(16)
 	m.g0 = v1
 	store64(m.memory, uint32(v1), uint64(int64(uint32(i32(9)))<<32|int64(uint32(v1+i32(15)))))
-	m.fn51(i32(33375), v1, v0)
+	m.fn50(i32(33375), v1, v0)
 	panic("unreachable")
 }
 func (m *Module) fn41(v0, v1, v2 int32) int32 {
@@ -7815,172 +7815,7 @@ l0:
 	t2 := int32(uint32(t1^v0-v0) % uint32(v2))
 	return t2
 }
-func (m *Module) fn43(v0, v1, v2 int32) int32 {
-	var v3, v4, v5, v6, v7, v8, v9 int32
-	mem := m.memory
-	{
-		{
-			t0 := int32(load32(mem, uint64(uint32(v0))+8))
-			v3 = t0
-			if v3&i32(0x18000000) == 0 {
-				goto l0
-			}
-			{
-				if v3&i32(0x10000000) == 0 {
-					if uint32(v2) < uint32(i32(16)) {
-						v5 = i32(0)
-						if v2 == 0 {
-							goto l5
-						}
-						v6 = v1
-						v7 = v2
-					l6:
-						{
-							t3 := int32(int8(mem[uint32(v6)]))
-							t4 := v5
-							var p5 int32
-							if t3 > i32(-65) {
-								p5 = 1
-							}
-							v5 = t4 + p5
-							v6 = v6 + i32(1)
-							v7 = v7 + i32(-1)
-							if v7 != 0 {
-								goto l6
-							}
-							goto l5
-						}
-					}
-					t2 := m.fn145(v1, v2)
-					mem = m.memory
-					v5 = t2
-					goto l5
-				}
-				t1 := int32(load16(mem, uint64(uint32(v0))+14))
-				v4 = t1
-				if v4 != 0 {
-					goto l2
-				}
-				v2 = i32(0)
-				goto l3
-			}
-		l2:
-			v8 = v1 + v2
-			v2 = i32(0)
-			v5 = v1
-			v7 = v4
-		l11:
-			v6 = v5
-			if v6 == v8 {
-				goto l7
-			}
-			{
-				{
-					t6 := int32(int8(mem[uint32(v6)]))
-					v5 = t6
-					if v5 <= i32(-1) {
-						goto l8
-					}
-					v5 = v6 + i32(1)
-					goto l9
-				}
-			l8:
-				if uint32(v5) >= uint32(i32(-32)) {
-					goto l10
-				}
-				v5 = v6 + i32(2)
-				goto l9
-			l10:
-				t8 := v6
-				p7 := i32(3)
-				if uint32(v5) > uint32(i32(-17)) {
-					p7 = i32(4)
-				}
-				v5 = t8 + p7
-			}
-		l9:
-			v2 = v5 - v6 + v2
-			v7 = v7 + i32(-1)
-			if v7 != 0 {
-				goto l11
-			}
-		l3:
-			v7 = i32(0)
-		l7:
-			v5 = v4 - v7
-		l5:
-			t9 := int32(load16(mem, uint64(uint32(v0))+12))
-			t10 := v5
-			v6 = t9
-			if uint32(t10) >= uint32(v6) {
-				goto l0
-			}
-			v9 = v6 - v5
-			v6 = i32(0)
-			v4 = i32(0)
-			switch int32(uint32(v3)>>29) & i32(3) {
-			default:
-				goto l12
-			case 1:
-				v4 = v9
-				goto l12
-			case 2:
-				v4 = int32(uint32(v9&i32(65534)) >> 1)
-			}
-		l12:
-			v8 = v3 & i32(0x1fffff)
-			t11 := int32(load32(mem, uint64(uint32(v0))+4))
-			v7 = t11
-			t12 := int32(load32(mem, uint32(v0)))
-			v0 = t12
-		l17:
-			{
-				if uint32(v6&i32(0xffff)) >= uint32(v4&i32(0xffff)) {
-					v5 = i32(1)
-					t15 := int32(load32(mem, uint64(uint32(v7))+12))
-					t16 := m.t0[uint(t15)].(func(int32, int32, int32) int32)(v0, v1, v2)
-					mem = m.memory
-					if t16 != 0 {
-						goto l16
-					}
-					v2 = (v9 - v4) & i32(0xffff)
-					v6 = i32(0)
-				l19:
-					if uint32(v6&i32(0xffff)) < uint32(v2) {
-						v5 = i32(1)
-						v6 = v6 + i32(1)
-						t17 := int32(load32(mem, uint64(uint32(v7))+16))
-						t18 := m.t0[uint(t17)].(func(int32, int32) int32)(v0, v8)
-						mem = m.memory
-						if t18 != 0 {
-							goto l16
-						}
-						goto l19
-					}
-					return i32(0)
-				}
-				v5 = i32(1)
-				v6 = v6 + i32(1)
-				t13 := int32(load32(mem, uint64(uint32(v7))+16))
-				t14 := m.t0[uint(t13)].(func(int32, int32) int32)(v0, v8)
-				mem = m.memory
-				if t14 != 0 {
-					goto l16
-				}
-				goto l17
-			}
-		}
-	l0:
-		t19 := int32(load32(mem, uint32(v0)))
-		t20 := int32(load32(mem, uint64(uint32(v0))+4))
-		t21 := int32(load32(mem, uint64(uint32(t20))+12))
-		t22 := m.t0[uint(t21)].(func(int32, int32, int32) int32)(t19, v1, v2)
-		v5 = t22
-	}
-l16:
-	return v5
-}
-func (m *Module) fn44(v0, v1 int32) int32 {
+func (m *Module) fn43(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -8047,12 +7882,12 @@ l3:
 		mem[uint32(t13+v3)] = byte(t14)
 	}
 l5:
-	t15 := m.fn196(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
+	t15 := m.fn198(v1, i32(1), i32(1), i32(0), v2+i32(6)+v3, i32(10)-v3)
 	v3 = t15
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn45(v0, v1, v2, v3 int32) int32 {
+func (m *Module) fn44(v0, v1, v2, v3 int32) int32 {
 	var v4, v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v4 = t0 - i32(16)
@@ -8228,11 +8063,11 @@ l2:
 	m.g0 = v4 + i32(16)
 	return v5
 }
-func (m *Module) fn46(v0, v1, v2 int32) int32 {
-	t0 := m.fn45(v0, i32(35392), v1, v2)
+func (m *Module) fn45(v0, v1, v2 int32) int32 {
+	t0 := m.fn44(v0, i32(35392), v1, v2)
 	return t0
 }
-func (m *Module) fn47(v0, v1, v2 int32) {
+func (m *Module) fn46(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -8247,10 +8082,10 @@ l1:
 	{
 		if v2 == 0 {
 			if v5 <= i32(-1) {
-				m.fn50()
+				m.fn49()
 				panic("unreachable")
 			}
-			t3 := m.fn49(v5)
+			t3 := m.fn48(v5)
 			mem = m.memory
 			v7 = t3
 			if v7 == 0 {
@@ -8295,7 +8130,7 @@ l1:
 		l10:
 			{
 				if v7 == 0 {
-					m.fn51(i32(128168), i32(19), i32(128220))
+					m.fn50(i32(128168), i32(19), i32(128220))
 					panic("unreachable")
 				}
 				t9 := int32(load32(mem, uint32(v6+i32(4))))
@@ -8305,7 +8140,7 @@ l1:
 				mem[uint32(v1)] = byte(i32(10))
 				v7 = v7 + i32(-1)
 				if uint32(v7) < uint32(v2) {
-					m.fn51(i32(128168), i32(19), i32(128220))
+					m.fn50(i32(128168), i32(19), i32(128220))
 					panic("unreachable")
 				}
 				v1 = v1 + i32(1)
@@ -8337,11 +8172,11 @@ l1:
 			goto l1
 		}
 	}
-	m.fn48(i32(128236), i32(53), i32(128292))
+	m.fn47(i32(128236), i32(53), i32(128292))
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn48(v0, v1, v2 int32) {
+func (m *Module) fn47(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -8350,10 +8185,10 @@ func (m *Module) fn48(v0, v1, v2 int32) {
 	store32(mem, uint64(uint32(v3))+4, uint32(v1))
 	store32(mem, uint32(v3), uint32(v0))
 	store64(mem, uint64(uint32(v3))+8, uint64(int64(uint32(i32(7)))<<32|int64(uint32(v3))))
-	m.fn51(i32(33375), v3+i32(8), v2)
+	m.fn50(i32(33375), v3+i32(8), v2)
 	panic("unreachable")
 }
-func (m *Module) fn49(v0 int32) int32 {
+func (m *Module) fn48(v0 int32) int32 {
 	var v1, v2, v3, v4, v5, v6, v7, v8 int32
 	var v9 int64
 	mem := m.memory
@@ -9309,7 +9144,7 @@ func (m *Module) fn49(v0 int32) int32 {
 										}
 										t151 := v1
 										v7 = v7 & i32(-8)
-										m.fn205(t151, v7)
+										m.fn74(t151, v7)
 										mem = m.memory
 										v2 = v7 + v2
 										v1 = v1 + v7
@@ -9480,11 +9315,11 @@ func (m *Module) fn49(v0 int32) int32 {
 l30:
 	return v0
 }
-func (m *Module) fn50() {
-	m.fn51(i32(35551), i32(35), i32(35568))
+func (m *Module) fn49() {
+	m.fn50(i32(35551), i32(35), i32(35568))
 	panic("unreachable")
 }
-func (m *Module) fn51(v0, v1, v2 int32) {
+func (m *Module) fn50(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -9495,10 +9330,10 @@ func (m *Module) fn51(v0, v1, v2 int32) {
 	store16(mem, uint64(uint32(v3))+28, uint16(i32(1)))
 	store32(mem, uint64(uint32(v3))+24, uint32(v2))
 	store32(mem, uint64(uint32(v3))+20, uint32(v3+i32(12)))
-	m.fn195(v3 + i32(20))
+	m.fn197(v3 + i32(20))
 	panic("unreachable")
 }
-func (m *Module) fn52(v0, v1, v2, v3 int32) {
+func (m *Module) fn51(v0, v1, v2, v3 int32) {
 	mem := m.memory
 	if v3 >= i32(0) {
 		goto l0
@@ -9525,7 +9360,7 @@ l0:
 		v1 = i32(1)
 		goto l5
 	l4:
-		t1 := m.fn49(v3)
+		t1 := m.fn48(v3)
 		mem = m.memory
 		v1 = t1
 	}
@@ -9686,7 +9521,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 						if t30 == i32(-0x80000000) {
 							goto l12
 						}
-						m.fn54(v5+i32(32), v5+i32(64), v7)
+						m.fn53(v5+i32(32), v5+i32(64), v7)
 						mem = m.memory
 						t31 := int32(load32(mem, uint64(uint32(v5))+32))
 						if t31&i32(1) == 0 {
@@ -9700,7 +9535,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 					store32(mem, uint64(uint32(v5))+120, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+112, uint64(i64(4)))
 					store32(mem, uint64(uint32(v5))+108, uint32(v6))
-					m.fn55(v5+i32(24), v5+i32(108), v7)
+					m.fn54(v5+i32(24), v5+i32(108), v7)
 					mem = m.memory
 					{
 						t33 := int32(load32(mem, uint64(uint32(v5))+24))
@@ -9748,7 +9583,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 						if t42 == i32(-0x80000000) {
 							goto l16
 						}
-						m.fn54(v5+i32(16), v5+i32(64), v7)
+						m.fn53(v5+i32(16), v5+i32(64), v7)
 						mem = m.memory
 						t43 := int32(load32(mem, uint64(uint32(v5))+16))
 						if t43&i32(1) == 0 {
@@ -9762,7 +9597,7 @@ func (m *Module) Xassign(v0 int32, v1 int64, v2 int32, v3, v4 int64) int32 {
 					store32(mem, uint64(uint32(v5))+120, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+112, uint64(i64(4)))
 					store32(mem, uint64(uint32(v5))+108, uint32(v6))
-					m.fn55(v5+i32(8), v5+i32(108), v7)
+					m.fn54(v5+i32(8), v5+i32(108), v7)
 					mem = m.memory
 					{
 						t45 := int32(load32(mem, uint64(uint32(v5))+8))
@@ -9813,7 +9648,7 @@ l8:
 	m.g0 = v5 + i32(128)
 	return v7
 }
-func (m *Module) fn54(v0, v1, v2 int32) {
+func (m *Module) fn53(v0, v1, v2 int32) {
 	var v3, v4 int32
 	var v5 int64
 	var v6, v7, v8, v9 int32
@@ -9937,10 +9772,10 @@ l6:
 	store32(mem, uint32(v0), uint32(v1))
 	return
 l1:
-	m.fn190()
+	m.fn192()
 	panic("unreachable")
 }
-func (m *Module) fn55(v0, v1, v2 int32) {
+func (m *Module) fn54(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -10463,7 +10298,7 @@ func (m *Module) fn55(v0, v1, v2 int32) {
 					t80 := int32(load32(mem, uint32(v8)))
 					t81 := v3 + i32(8)
 					v1 = t80
-					t82 := m.fn191(t81, v1)
+					t82 := m.fn193(t81, v1)
 					mem = m.memory
 					if t82 != 0 {
 						goto l34
@@ -10484,7 +10319,7 @@ func (m *Module) fn55(v0, v1, v2 int32) {
 				}
 			l37:
 				{
-					t84 := m.fn191(v3+i32(8), v17)
+					t84 := m.fn193(v3+i32(8), v17)
 					mem = m.memory
 					if t84 != 0 {
 						goto l36
@@ -10554,7 +10389,7 @@ l2:
 	store32(mem, uint64(uint32(v1))+24, uint32(v2))
 	store32(mem, uint64(uint32(v1))+20, uint32(v4))
 	store32(mem, uint64(uint32(v1))+16, uint32(v3))
-	m.fn47(v1+i32(4), v1+i32(16), i32(2))
+	m.fn46(v1+i32(4), v1+i32(16), i32(2))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(i32(0)))+132236))
@@ -10658,11 +10493,11 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 						{
 							{
 								if uint32(v2) > uint32(v1^i32(-1)) {
-									m.fn51(i32(128168), i32(19), i32(35532))
+									m.fn50(i32(128168), i32(19), i32(35532))
 									mem = m.memory
 									panic("unreachable")
 								}
-								m.fn60(v3+i32(20), v0, v1)
+								m.fn59(v3+i32(20), v0, v1)
 								mem = m.memory
 								t1 := int32(load32(mem, uint64(uint32(v3))+20))
 								v4 = t1
@@ -10670,7 +10505,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 								v5 = t2
 								t3 := int32(load32(mem, uint64(uint32(v3))+24))
 								v6 = t3
-								m.fn60(v3+i32(32), v0+v1, v2)
+								m.fn59(v3+i32(32), v0+v1, v2)
 								mem = m.memory
 								t4 := int32(load32(mem, uint64(uint32(v3))+40))
 								v1 = t4
@@ -10679,7 +10514,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 								t6 := int32(load32(mem, uint64(uint32(v3))+32))
 								v8 = t6
 								{
-									t7 := m.fn61(v6, v5)
+									t7 := m.fn60(v6, v5)
 									mem = m.memory
 									v9 = t7
 									if v9 != 0 {
@@ -10823,7 +10658,7 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 					v12 = i32(0)
 					goto l15
 				l5:
-					m.fn62(v3+i32(44), v7, v1)
+					m.fn61(v3+i32(44), v7, v1)
 					mem = m.memory
 					t24 := int32(mem[uint64(uint32(v3))+48])
 					v12 = t24
@@ -10890,14 +10725,14 @@ func (m *Module) Xnamed(v0, v1, v2 int32) int32 {
 			t39 := int32(load32(mem, uint64(uint32(v9))+20))
 			v1 = t39
 			if v1 <= i32(-1) {
-				m.fn50()
+				m.fn49()
 				mem = m.memory
 				panic("unreachable")
 			}
 			if v1 != 0 {
 				t40 := int32(load32(mem, uint64(uint32(v9))+16))
 				v0 = t40
-				t41 := m.fn49(v1)
+				t41 := m.fn48(v1)
 				mem = m.memory
 				v2 = t41
 				if v2 == 0 {
@@ -11060,7 +10895,7 @@ l36:
 	m.g0 = v3 + i32(64)
 	return v1
 }
-func (m *Module) fn60(v0, v1, v2 int32) {
+func (m *Module) fn59(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(48)
@@ -11068,7 +10903,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 	mem := m.memory
 	store32(mem, uint64(uint32(v3))+8, uint32(v2))
 	store32(mem, uint64(uint32(v3))+4, uint32(v1))
-	m.fn79(v3+i32(32), v3+i32(4))
+	m.fn80(v3+i32(32), v3+i32(4))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+32))
@@ -11090,7 +10925,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 				v5 = i32(1)
 				goto l3
 			l2:
-				t4 := m.fn49(v2)
+				t4 := m.fn48(v2)
 				mem = m.memory
 				v5 = t4
 				if v5 == 0 {
@@ -11108,7 +10943,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 				if uint32(v1) <= uint32(v2) {
 					goto l5
 				}
-				m.fn76(v3+i32(12), i32(0), v1)
+				m.fn77(v3+i32(12), i32(0), v1)
 				mem = m.memory
 				t5 := int32(load32(mem, uint64(uint32(v3))+12))
 				v2 = t5
@@ -11135,7 +10970,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 				if uint32(v2-v1) > uint32(i32(2)) {
 					goto l8
 				}
-				m.fn76(v3+i32(12), v1, i32(3))
+				m.fn77(v3+i32(12), v1, i32(3))
 				mem = m.memory
 				t9 := int32(load32(mem, uint64(uint32(v3))+16))
 				v5 = t9
@@ -11159,7 +10994,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 			store64(mem, uint64(uint32(v3))+24, uint64(t16))
 		l13:
 			{
-				m.fn79(v3+i32(32), v3+i32(24))
+				m.fn80(v3+i32(32), v3+i32(24))
 				mem = m.memory
 				t17 := int32(load32(mem, uint64(uint32(v3))+32))
 				v6 = t17
@@ -11179,7 +11014,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 					if uint32(v1) <= uint32(t20-v2) {
 						goto l10
 					}
-					m.fn76(v3+i32(12), v2, v1)
+					m.fn77(v3+i32(12), v2, v1)
 					mem = m.memory
 					t21 := int32(load32(mem, uint64(uint32(v3))+16))
 					v5 = t21
@@ -11208,7 +11043,7 @@ func (m *Module) fn60(v0, v1, v2 int32) {
 					if uint32(t24-v2) > uint32(i32(2)) {
 						goto l14
 					}
-					m.fn76(v3+i32(12), v2, i32(3))
+					m.fn77(v3+i32(12), v2, i32(3))
 					mem = m.memory
 					t25 := int32(load32(mem, uint64(uint32(v3))+16))
 					v5 = t25
@@ -11236,7 +11071,7 @@ l1:
 l15:
 	m.g0 = v3 + i32(48)
 }
-func (m *Module) fn61(v0, v1 int32) int32 {
+func (m *Module) fn60(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(64)
@@ -11379,7 +11214,7 @@ l0:
 		return v1
 	}
 }
-func (m *Module) fn62(v0, v1, v2 int32) {
+func (m *Module) fn61(v0, v1, v2 int32) {
 	var v3, v4, v5, v6 int32
 	t0 := m.g0
 	v3 = t0 - i32(64)
@@ -11391,7 +11226,7 @@ func (m *Module) fn62(v0, v1, v2 int32) {
 	store64(mem, uint64(uint32(v3))+40, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v3))+56, uint32(v1))
 	store32(mem, uint64(uint32(v3))+60, uint32(v1+v2))
-	m.fn175(v3+i32(40), v3+i32(56))
+	m.fn177(v3+i32(40), v3+i32(56))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v3))+56))
@@ -11420,7 +11255,7 @@ func (m *Module) fn62(v0, v1, v2 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn160(v3+i32(40), v1, i32(3), i32(1), i32(1))
+			m.fn162(v3+i32(40), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v3))+48))
 			v1 = t7
@@ -11541,7 +11376,7 @@ func (m *Module) Xnames() {
 	m.g0 = v0
 	mem := m.memory
 	{
-		t1 := m.fn49(i32(1328))
+		t1 := m.fn48(i32(1328))
 		mem = m.memory
 		v1 = t1
 		if v1 == 0 {
@@ -11563,7 +11398,7 @@ func (m *Module) Xnames() {
 				goto l1
 			}
 		}
-		m.fn47(v0+i32(4), v1, i32(166))
+		m.fn46(v0+i32(4), v1, i32(166))
 		mem = m.memory
 		t4 := int32(load32(mem, uint64(uint32(i32(0)))+132236))
 		if t4 != 0 {
@@ -11716,16 +11551,16 @@ func (m *Module) Xreply_address() int32 {
 		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+132244))
 		return t1
 	}
-	m.fn67()
+	m.fn66()
 	panic("unreachable")
 }
-func (m *Module) fn67() {
+func (m *Module) fn66() {
 	var v0 int32
 	t0 := m.g0
 	v0 = t0 - i32(16)
 	m.g0 = v0
 	store64(m.memory, uint32(v0), uint64(int64(uint32(i32(11)))<<32|int64(uint32(v0+i32(15)))))
-	m.fn51(i32(33375), v0, i32(35344))
+	m.fn50(i32(33375), v0, i32(35344))
 	panic("unreachable")
 }
 func (m *Module) Xreply_length() int32 {
@@ -11734,7 +11569,7 @@ func (m *Module) Xreply_length() int32 {
 		t1 := int32(load32(m.memory, uint64(uint32(i32(0)))+132248))
 		return t1
 	}
-	m.fn67()
+	m.fn66()
 	panic("unreachable")
 }
 func (m *Module) Xreserve(v0 int64) int32 {
@@ -11796,7 +11631,7 @@ func (m *Module) Xreserve(v0 int64) int32 {
 			goto l6
 		}
 		v4 = int32(v0)
-		t7 := m.fn49(v4)
+		t7 := m.fn48(v4)
 		mem = m.memory
 		v2 = t7
 		if v2 == 0 {
@@ -11955,7 +11790,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 	t0 := m.g0
 	v2 = t0 - i32(128)
 	m.g0 = v2
-	m.fn60(v2+i32(36), v0, v1)
+	m.fn59(v2+i32(36), v0, v1)
 	mem := m.memory
 	t1 := int32(load32(mem, uint64(uint32(v2))+36))
 	v1 = t1
@@ -12054,7 +11889,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											goto l6
 										}
 										if v6 <= i32(-1) {
-											m.fn50()
+											m.fn49()
 											mem = m.memory
 											panic("unreachable")
 										}
@@ -12065,7 +11900,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 											v11 = i32(1)
 											goto l9
 										l8:
-											t22 := m.fn49(v6)
+											t22 := m.fn48(v6)
 											mem = m.memory
 											v11 = t22
 											if v11 == 0 {
@@ -12108,7 +11943,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										v12 = int64(uint32(i32(3))) << 32
 										v13 = v12 | int64(uint32(v2+i32(80)))
 										store64(mem, uint64(uint32(t27))+48, uint64(v13))
-										t28 := m.fn45(v2+i32(68), i32(35392), i32(34891), v2+i32(48))
+										t28 := m.fn44(v2+i32(68), i32(35392), i32(34891), v2+i32(48))
 										mem = m.memory
 										if t28 == 0 {
 											goto l17
@@ -12136,7 +11971,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										t36 := v2
 										v13 = v12 | int64(uint32(v2+i32(80)))
 										store64(mem, uint64(uint32(t36))+48, uint64(v13))
-										t37 := m.fn45(v2+i32(68), i32(35392), i32(34597), v2+i32(48))
+										t37 := m.fn44(v2+i32(68), i32(35392), i32(34597), v2+i32(48))
 										mem = m.memory
 										if t37 == 0 {
 											goto l17
@@ -12156,7 +11991,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 										v12 = int64(uint32(i32(3))) << 32
 										v13 = v12 | int64(uint32(v2+i32(80)))
 										store64(mem, uint64(uint32(t39))+48, uint64(v13))
-										t40 := m.fn45(v2+i32(68), i32(35392), i32(33489), v2+i32(48))
+										t40 := m.fn44(v2+i32(68), i32(35392), i32(33489), v2+i32(48))
 										mem = m.memory
 										if t40 != 0 {
 											goto l18
@@ -12176,7 +12011,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 								t43 := v2
 								v13 = v12 | int64(uint32(v2+i32(80)))
 								store64(mem, uint64(uint32(t43))+48, uint64(v13))
-								t44 := m.fn45(v2+i32(68), i32(35392), i32(34742), v2+i32(48))
+								t44 := m.fn44(v2+i32(68), i32(35392), i32(34742), v2+i32(48))
 								mem = m.memory
 								if t44 == 0 {
 									goto l17
@@ -12187,7 +12022,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 							v12 = int64(uint32(i32(3))) << 32
 						l12:
 							store64(mem, uint64(uint32(v2))+48, uint64(v12|int64(uint32(v2+i32(80)))))
-							t45 := m.fn45(v2+i32(68), i32(35392), i32(34690), v2+i32(48))
+							t45 := m.fn44(v2+i32(68), i32(35392), i32(34690), v2+i32(48))
 							mem = m.memory
 							if t45 != 0 {
 								goto l21
@@ -12197,14 +12032,14 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 					l17:
 						store64(mem, uint64(uint32(v2))+48, uint64(v13))
 						store64(mem, uint64(uint32(v2))+56, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v2+i32(88)))))
-						t46 := m.fn45(v2+i32(68), i32(35392), i32(33342), v2+i32(48))
+						t46 := m.fn44(v2+i32(68), i32(35392), i32(33342), v2+i32(48))
 						mem = m.memory
 						if t46 != 0 {
 							goto l18
 						}
 						t47 := int32(load32(mem, uint32(v0+i32(48))))
 						t48 := int32(load32(mem, uint32(v0+i32(52))))
-						m.fn74(v2, t47, t48)
+						m.fn73(v2, t47, t48)
 						mem = m.memory
 						{
 							t49 := int32(load32(mem, uint32(v2)))
@@ -12217,7 +12052,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 							store32(mem, uint64(uint32(v2))+104, uint32(v0))
 							store32(mem, uint64(uint32(v2))+108, uint32(v6))
 							store64(mem, uint64(uint32(v2))+48, uint64(v12|int64(uint32(v2+i32(104)))))
-							t51 := m.fn45(v2+i32(68), i32(35392), i32(35131), v2+i32(48))
+							t51 := m.fn44(v2+i32(68), i32(35392), i32(35131), v2+i32(48))
 							mem = m.memory
 							if t51 != 0 {
 								goto l18
@@ -12272,7 +12107,7 @@ func (m *Module) Xversion_note(v0, v1 int32) int32 {
 					v12 = int64(uint32(i32(3))) << 32
 					store64(mem, uint64(uint32(t57))+56, uint64(v12|int64(uint32(v2+i32(88)))))
 					store64(mem, uint64(uint32(v2))+48, uint64(v12|int64(uint32(v2+i32(104)))))
-					t58 := m.fn45(v2+i32(68), i32(35392), i32(32785), v2+i32(48))
+					t58 := m.fn44(v2+i32(68), i32(35392), i32(32785), v2+i32(48))
 					mem = m.memory
 					if t58 != 0 {
 						goto l21
@@ -12404,14 +12239,14 @@ l21:
 	m.fn33(i32(128048), i32(55), v2+i32(127), i32(35416), i32(128104))
 	panic("unreachable")
 }
-func (m *Module) fn73(v0, v1 int32) int32 {
+func (m *Module) fn72(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+4))
 	t1 := int32(load32(mem, uint64(uint32(v0))+8))
-	t2 := m.fn43(v1, t0, t1)
+	t2 := m.fn157(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn74(v0, v1, v2 int32) {
+func (m *Module) fn73(v0, v1, v2 int32) {
 	var v3, v4 int32
 	v3 = i32(0)
 	mem := m.memory
@@ -13706,11 +13541,340 @@ l5:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	store32(mem, uint32(v0), uint32(v3))
 }
+func (m *Module) fn74(v0, v1 int32) {
+	var v2, v3, v4, v5 int32
+	mem := m.memory
+	t0 := int32(load32(mem, uint64(uint32(v0))+12))
+	v2 = t0
+	{
+		{
+			if uint32(v1) < uint32(i32(256)) {
+				t19 := int32(load32(mem, uint64(uint32(v0))+8))
+				t20 := v2
+				v4 = t19
+				if t20 == v4 {
+					t21 := int32(load32(mem, uint64(uint32(i32(0)))+132684))
+					store32(mem, uint64(uint32(i32(0)))+132684, uint32(t21&i32_rotl(i32(-2), int32(uint32(v1)>>3))))
+					return
+				}
+				store32(mem, uint64(uint32(v4))+12, uint32(v2))
+				store32(mem, uint64(uint32(v2))+8, uint32(v4))
+				return
+			}
+			t1 := int32(load32(mem, uint64(uint32(v0))+24))
+			v3 = t1
+			{
+				{
+					if v2 != v0 {
+						t6 := int32(load32(mem, uint64(uint32(v0))+8))
+						v1 = t6
+						store32(mem, uint64(uint32(v1))+12, uint32(v2))
+						store32(mem, uint64(uint32(v2))+8, uint32(v1))
+						goto l3
+					}
+					t2 := int32(load32(mem, uint64(uint32(v0))+20))
+					t3 := v0
+					v2 = t2
+					p4 := i32(16)
+					if v2 != 0 {
+						p4 = i32(20)
+					}
+					t5 := int32(load32(mem, uint32(t3+p4)))
+					v1 = t5
+					if v1 != 0 {
+						goto l2
+					}
+					v2 = i32(0)
+					goto l3
+				}
+			l2:
+				p7 := v0 + i32(16)
+				if v2 != 0 {
+					p7 = v0 + i32(20)
+				}
+				v4 = p7
+			l4:
+				{
+					v5 = v4
+					v2 = v1
+					t8 := int32(load32(mem, uint64(uint32(v2))+20))
+					t9 := v2 + i32(20)
+					t10 := v2 + i32(16)
+					v1 = t8
+					p11 := t10
+					if v1 != 0 {
+						p11 = t9
+					}
+					v4 = p11
+					t13 := v2
+					p12 := i32(16)
+					if v1 != 0 {
+						p12 = i32(20)
+					}
+					t14 := int32(load32(mem, uint32(t13+p12)))
+					v1 = t14
+					if v1 != 0 {
+						goto l4
+					}
+				}
+				store32(mem, uint32(v5), uint32(i32(0)))
+			}
+		l3:
+			if v3 == 0 {
+				return
+			}
+			{
+				t15 := int32(load32(mem, uint64(uint32(v0))+28))
+				t16 := v0
+				v1 = t15<<2 + i32(132276)
+				t17 := int32(load32(mem, uint32(v1)))
+				if t16 == t17 {
+					store32(mem, uint32(v1), uint32(v2))
+					if v2 == 0 {
+						goto l9
+					}
+					goto l8
+				}
+				t18 := int32(load32(mem, uint64(uint32(v3))+16))
+				if t18 == v0 {
+					store32(mem, uint64(uint32(v3))+16, uint32(v2))
+					if v2 != 0 {
+						goto l8
+					}
+					return
+				}
+				store32(mem, uint64(uint32(v3))+20, uint32(v2))
+				if v2 != 0 {
+					goto l8
+				}
+				return
+			}
+		}
+	l8:
+		store32(mem, uint64(uint32(v2))+24, uint32(v3))
+		{
+			t22 := int32(load32(mem, uint64(uint32(v0))+16))
+			v1 = t22
+			if v1 == 0 {
+				goto l11
+			}
+			store32(mem, uint64(uint32(v2))+16, uint32(v1))
+			store32(mem, uint64(uint32(v1))+24, uint32(v2))
+		}
+	l11:
+		t23 := int32(load32(mem, uint64(uint32(v0))+20))
+		v1 = t23
+		if v1 == 0 {
+			return
+		}
+		store32(mem, uint64(uint32(v2))+20, uint32(v1))
+		store32(mem, uint64(uint32(v1))+24, uint32(v2))
+		return
+	}
+	return
+l9:
+	t24 := int32(load32(mem, uint64(uint32(i32(0)))+132688))
+	t25 := int32(load32(mem, uint64(uint32(v0))+28))
+	store32(mem, uint64(uint32(i32(0)))+132688, uint32(t24&i32_rotl(i32(-2), t25)))
+}
 func (m *Module) fn75(v0, v1 int32) {
-	m.fn78(v1, v0)
+	var v2, v3, v4, v5 int32
+	v2 = v0 + v1
+	mem := m.memory
+	{
+		t0 := int32(load32(mem, uint64(uint32(v0))+4))
+		v3 = t0
+		if v3&i32(1) != 0 {
+			goto l0
+		}
+		if v3&i32(2) == 0 {
+			return
+		}
+		t1 := int32(load32(mem, uint32(v0)))
+		v3 = t1
+		v1 = v3 + v1
+		{
+			v0 = v0 - v3
+			t2 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
+			if v0 != t2 {
+				goto l2
+			}
+			t3 := int32(load32(mem, uint64(uint32(v2))+4))
+			if t3&i32(3) != i32(3) {
+				goto l0
+			}
+			store32(mem, uint64(uint32(i32(0)))+132692, uint32(v1))
+			t4 := int32(load32(mem, uint64(uint32(v2))+4))
+			store32(mem, uint64(uint32(v2))+4, uint32(t4&i32(-2)))
+			store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+			store32(mem, uint32(v2), uint32(v1))
+			return
+		}
+	l2:
+		m.fn74(v0, v3)
+		mem = m.memory
+	}
+l0:
+	{
+		{
+			t5 := int32(load32(mem, uint64(uint32(v2))+4))
+			v3 = t5
+			if v3&i32(2) != 0 {
+				goto l3
+			}
+			t6 := int32(load32(mem, uint64(uint32(i32(0)))+132704))
+			if v2 == t6 {
+				store32(mem, uint64(uint32(i32(0)))+132704, uint32(v0))
+				t14 := int32(load32(mem, uint64(uint32(i32(0)))+132696))
+				v1 = t14 + v1
+				store32(mem, uint64(uint32(i32(0)))+132696, uint32(v1))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+				t15 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
+				if v0 != t15 {
+					return
+				}
+				store32(mem, uint64(uint32(i32(0)))+132692, uint32(i32(0)))
+				store32(mem, uint64(uint32(i32(0)))+132700, uint32(i32(0)))
+				return
+			}
+			t7 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
+			if v2 == t7 {
+				store32(mem, uint64(uint32(i32(0)))+132700, uint32(v0))
+				t16 := int32(load32(mem, uint64(uint32(i32(0)))+132692))
+				v1 = t16 + v1
+				store32(mem, uint64(uint32(i32(0)))+132692, uint32(v1))
+				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+				store32(mem, uint32(v0+v1), uint32(v1))
+				return
+			}
+			t8 := v2
+			v3 = v3 & i32(-8)
+			m.fn74(t8, v3)
+			mem = m.memory
+			t9 := v0
+			v1 = v3 + v1
+			store32(mem, uint64(uint32(t9))+4, uint32(v1|i32(1)))
+			store32(mem, uint32(v0+v1), uint32(v1))
+			t10 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
+			if v0 != t10 {
+				goto l6
+			}
+			store32(mem, uint64(uint32(i32(0)))+132692, uint32(v1))
+			return
+		}
+	l3:
+		store32(mem, uint64(uint32(v2))+4, uint32(v3&i32(-2)))
+		store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
+		store32(mem, uint32(v0+v1), uint32(v1))
+	l6:
+		if uint32(v1) < uint32(i32(256)) {
+			{
+				{
+					t11 := int32(load32(mem, uint64(uint32(i32(0)))+132684))
+					v2 = t11
+					t12 := v2
+					v3 = i32_shl(i32(1), int32(uint32(v1)>>3))
+					if t12&v3 != 0 {
+						goto l10
+					}
+					store32(mem, uint64(uint32(i32(0)))+132684, uint32(v2|v3))
+					v1 = v1&i32(248) + i32(132420)
+					v2 = v1
+					goto l11
+				}
+			l10:
+				v1 = v1 & i32(248)
+				v2 = v1 + i32(132420)
+				t13 := int32(load32(mem, uint32(v1+i32(132428))))
+				v1 = t13
+			}
+		l11:
+			store32(mem, uint64(uint32(v2))+8, uint32(v0))
+			store32(mem, uint64(uint32(v1))+12, uint32(v0))
+			store32(mem, uint64(uint32(v0))+12, uint32(v2))
+			store32(mem, uint64(uint32(v0))+8, uint32(v1))
+			return
+		}
+		v2 = i32(31)
+		if uint32(v1) < uint32(i32(0x1000000)) {
+			goto l8
+		}
+		goto l9
+	l8:
+		t17 := v1
+		v2 = int32(bits.LeadingZeros32(uint32(int32(uint32(v1) >> 8))))
+		v2 = i32_shr_u(t17, i32(38)-v2)&i32(1) | v2<<1 ^ i32(62)
+	}
+l9:
+	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
+	store32(mem, uint64(uint32(v0))+28, uint32(v2))
+	v3 = v2<<2 + i32(132276)
+	{
+		t18 := int32(load32(mem, uint64(uint32(i32(0)))+132688))
+		v4 = i32_shl(i32(1), v2)
+		if t18&v4 != 0 {
+			{
+				{
+					t20 := int32(load32(mem, uint32(v3)))
+					v4 = t20
+					t21 := int32(load32(mem, uint64(uint32(v4))+4))
+					if t21&i32(-8) != v1 {
+						goto l13
+					}
+					v2 = v4
+					goto l14
+				}
+			l13:
+				t23 := v1
+				p22 := i32(25) - int32(uint32(v2)>>1)
+				if v2 == i32(31) {
+					p22 = i32(0)
+				}
+				v3 = i32_shl(t23, p22)
+			l16:
+				{
+					v5 = v4 + int32(uint32(v3)>>29)&i32(4)
+					t24 := int32(load32(mem, uint64(uint32(v5))+16))
+					v2 = t24
+					if v2 == 0 {
+						store32(mem, uint32(v5+i32(16)), uint32(v0))
+						store32(mem, uint64(uint32(v0))+24, uint32(v4))
+						store32(mem, uint64(uint32(v0))+12, uint32(v0))
+						store32(mem, uint64(uint32(v0))+8, uint32(v0))
+						return
+					}
+					v3 = v3 << 1
+					v4 = v2
+					t25 := int32(load32(mem, uint64(uint32(v2))+4))
+					if t25&i32(-8) != v1 {
+						goto l16
+					}
+				}
+			}
+		l14:
+			t26 := int32(load32(mem, uint64(uint32(v2))+8))
+			v1 = t26
+			store32(mem, uint64(uint32(v1))+12, uint32(v0))
+			store32(mem, uint64(uint32(v2))+8, uint32(v0))
+			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
+			store32(mem, uint64(uint32(v0))+12, uint32(v2))
+			store32(mem, uint64(uint32(v0))+8, uint32(v1))
+			return
+		}
+		store32(mem, uint32(v3), uint32(v0))
+		store32(mem, uint64(uint32(v0))+24, uint32(v3))
+		store32(mem, uint64(uint32(v0))+12, uint32(v0))
+		store32(mem, uint64(uint32(v0))+8, uint32(v0))
+		t19 := int32(load32(mem, uint64(uint32(i32(0)))+132688))
+		store32(mem, uint64(uint32(i32(0)))+132688, uint32(t19|v4))
+		return
+	}
+}
+func (m *Module) fn76(v0, v1 int32) {
+	m.fn79(v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn76(v0, v1, v2 int32) {
+func (m *Module) fn77(v0, v1, v2 int32) {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -13740,7 +13904,7 @@ l0:
 		p7 = v2
 	}
 	v2 = p7
-	m.fn77(t2, t4, t3, v2)
+	m.fn78(t2, t4, t3, v2)
 	mem = m.memory
 	{
 		t8 := int32(load32(mem, uint64(uint32(v3))+4))
@@ -13760,7 +13924,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v1))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn77(v0, v1, v2, v3 int32) {
+func (m *Module) fn78(v0, v1, v2, v3 int32) {
 	var v4 int32
 	v4 = i32(0)
 	mem := m.memory
@@ -13782,7 +13946,7 @@ l0:
 			goto l3
 		}
 	l2:
-		t1 := m.fn49(v3)
+		t1 := m.fn48(v3)
 		mem = m.memory
 		v4 = t1
 	}
@@ -13803,11 +13967,11 @@ l1:
 	store32(mem, uint32(v0+v2), uint32(v4))
 	store32(mem, uint32(v0), uint32(v1))
 }
-func (m *Module) fn78(v0, v1 int32) {
+func (m *Module) fn79(v0, v1 int32) {
 	m.fn229(v1, v0)
 	panic("unreachable")
 }
-func (m *Module) fn79(v0, v1 int32) {
+func (m *Module) fn80(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -13967,7 +14131,7 @@ func (m *Module) fn79(v0, v1 int32) {
 l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn80(v0, v1 int32) int32 {
+func (m *Module) fn81(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v1)))
 	t1 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -13975,7 +14139,7 @@ func (m *Module) fn80(v0, v1 int32) int32 {
 	t3 := m.t0[uint(t2)].(func(int32, int32, int32) int32)(t0, i32(46661), i32(5))
 	return t3
 }
-func (m *Module) fn81(v0 int32) {
+func (m *Module) fn82(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -14010,7 +14174,7 @@ func (m *Module) fn81(v0 int32) {
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn82(v0, v1, v2 int32) int32 {
+func (m *Module) fn83(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -14022,7 +14186,7 @@ func (m *Module) fn82(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn76(v0, v3, v2)
+			m.fn77(v0, v3, v2)
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -14043,7 +14207,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn83(v0, v1 int32) int32 {
+func (m *Module) fn84(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -14074,7 +14238,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn76(v0, v2, v3)
+		m.fn77(v0, v2, v3)
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -14111,11 +14275,11 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn84(v0, v1, v2 int32) int32 {
-	t0 := m.fn45(v0, i32(35584), v1, v2)
+func (m *Module) fn85(v0, v1, v2 int32) int32 {
+	t0 := m.fn44(v0, i32(35584), v1, v2)
 	return t0
 }
-func (m *Module) fn85(v0, v1, v2 int32) int32 {
+func (m *Module) fn86(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
@@ -14169,7 +14333,7 @@ l2:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
 	return t6
 }
-func (m *Module) fn86(v0, v1 int32) int32 {
+func (m *Module) fn87(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 ^ i32(-1756908916)
@@ -14222,7 +14386,7 @@ l2:
 	v5 = (int32(uint32(v3)>>13) ^ v3) * i32(1540483477)
 	return int32(uint32(v5)>>15) ^ v5
 }
-func (m *Module) fn87(v0, v1, v2 int32) int32 {
+func (m *Module) fn88(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -14305,7 +14469,7 @@ l2:
 	t24 := int32(uint32(v4^i32(-1)) % uint32(v2))
 	return t24
 }
-func (m *Module) fn88(v0, v1 int32) int32 {
+func (m *Module) fn89(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	var v6 int64
 	v2 = v1 & i32(7)
@@ -14387,7 +14551,7 @@ l0:
 l2:
 	return v3 ^ i32(-1)
 }
-func (m *Module) fn89(v0, v1, v2 int32) int32 {
+func (m *Module) fn90(v0, v1, v2 int32) int32 {
 	var v3 int32
 	{
 		if v1 != 0 {
@@ -14412,7 +14576,7 @@ func (m *Module) fn89(v0, v1, v2 int32) int32 {
 		return t0
 	}
 }
-func (m *Module) fn90(v0, v1 int32) int32 {
+func (m *Module) fn91(v0, v1 int32) int32 {
 	var v2 int32
 	v2 = i32(-2128831035)
 	mem := m.memory
@@ -14432,7 +14596,7 @@ l1:
 l0:
 	return v2
 }
-func (m *Module) fn91(v0, v1, v2 int32) int32 {
+func (m *Module) fn92(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	var v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17 int64
 	t0 := m.g0
@@ -14461,7 +14625,7 @@ func (m *Module) fn91(v0, v1, v2 int32) int32 {
 		t3 := v3
 		v5 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v5)))
-		m.fn92(v4, v0, v5)
+		m.fn93(v4, v0, v5)
 		mem = m.memory
 		t4 := v3
 		v5 = v1 & i32(63)
@@ -14511,7 +14675,7 @@ l3:
 		store64(mem, uint64(uint32(v3))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v3))+88))
 		store64(mem, uint64(uint32(v3))+192, uint64(t17))
-		m.fn92(v3+i32(176), v3+i32(192), i32(1))
+		m.fn93(v3+i32(176), v3+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v3))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v3))+96, uint64(i64(0)))
@@ -14540,7 +14704,7 @@ l4:
 	store64(mem, uint64(uint32(v3))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v3))+88))
 	store64(mem, uint64(uint32(v3))+192, uint64(t25))
-	m.fn92(v3+i32(176), v3+i32(192), i32(1))
+	m.fn93(v3+i32(176), v3+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(mem[uint64(uint32(v3))+176])
 	v1 = t26
@@ -14606,7 +14770,7 @@ l4:
 	t69 := int64(uint64(t46|t68<<8) % uint64(v6))
 	return int32(t69)
 }
-func (m *Module) fn92(v0, v1, v2 int32) {
+func (m *Module) fn93(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27 int32
 	v3 = v1 + v2<<6
 	mem := m.memory
@@ -14810,19 +14974,19 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v2))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn93(v0, v1, v2 int32) int32 {
+func (m *Module) fn94(v0, v1, v2 int32) int32 {
 	var v3 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
-	m.fn94(v3+i32(12), v0, v1)
+	m.fn95(v3+i32(12), v0, v1)
 	t1 := int32(load32(m.memory, uint64(uint32(v3))+12))
 	v1 = t1
 	m.g0 = v3 + i32(32)
 	t2 := int32(uint32(i32_rotr(v1&i32(0xff00ff), i32(8))|i32_rotr(v1, i32(24))&i32(0xff00ff)) % uint32(v2))
 	return t2
 }
-func (m *Module) fn94(v0, v1, v2 int32) {
+func (m *Module) fn95(v0, v1, v2 int32) {
 	var v3, v4, v5 int32
 	var v6, v7, v8 int64
 	var v9 int32
@@ -14854,7 +15018,7 @@ func (m *Module) fn94(v0, v1, v2 int32) {
 		t4 := v3
 		v5 = int32(uint32(v2) >> 6)
 		store64(mem, uint64(uint32(t4))+72, uint64(uint32(v5)))
-		m.fn96(v4, v1, v5)
+		m.fn97(v4, v1, v5)
 		mem = m.memory
 		t5 := v3
 		v5 = v2 & i32(63)
@@ -14906,7 +15070,7 @@ l3:
 		store64(mem, uint64(uint32(v3))+232, uint64(t18))
 		t19 := int64(load64(mem, uint64(uint32(v3))+104))
 		store64(mem, uint64(uint32(v3))+224, uint64(t19))
-		m.fn96(v3+i32(200), v3+i32(224), i32(1))
+		m.fn97(v3+i32(200), v3+i32(224), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v3))+104, uint64(i64(0)))
 		store64(mem, uint64(uint32(v3))+112, uint64(i64(0)))
@@ -14938,7 +15102,7 @@ l4:
 	store64(mem, uint64(uint32(v3))+232, uint64(t27))
 	t28 := int64(load64(mem, uint64(uint32(v3))+104))
 	store64(mem, uint64(uint32(v3))+224, uint64(t28))
-	m.fn96(v3+i32(200), v3+i32(224), i32(1))
+	m.fn97(v3+i32(200), v3+i32(224), i32(1))
 	mem = m.memory
 	t29 := int32(load32(mem, uint64(uint32(v3))+200))
 	v2 = t29
@@ -14958,18 +15122,18 @@ l4:
 	store32(mem, uint32(v0), uint32(i32_rotr(v2&i32(0xff00ff), i32(8))|i32_rotr(v2, i32(24))&i32(0xff00ff)))
 	m.g0 = v3 + i32(288)
 }
-func (m *Module) fn95(v0, v1 int32) int32 {
+func (m *Module) fn96(v0, v1 int32) int32 {
 	var v2 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
 	m.g0 = v2
-	m.fn94(v2+i32(12), v0, v1)
+	m.fn95(v2+i32(12), v0, v1)
 	t1 := int32(load32(m.memory, uint64(uint32(v2))+12))
 	v1 = t1
 	m.g0 = v2 + i32(32)
 	return i32_rotr(v1&i32(0xff00ff), i32(8)) | i32_rotr(v1, i32(24))&i32(0xff00ff)
 }
-func (m *Module) fn96(v0, v1, v2 int32) {
+func (m *Module) fn97(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27, v28, v29, v30, v31, v32, v33, v34, v35, v36, v37, v38, v39, v40, v41, v42, v43, v44, v45, v46, v47, v48, v49, v50, v51, v52, v53, v54, v55, v56, v57, v58, v59, v60, v61, v62, v63, v64, v65, v66, v67, v68, v69, v70, v71, v72, v73, v74, v75, v76, v77, v78, v79, v80, v81, v82, v83, v84 int32
 	v3 = v1 + v2<<6
 	mem := m.memory
@@ -15469,12 +15633,12 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v6))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn97(v0, v1, v2 int32) int32 {
-	t0 := m.fn98(v0, v1)
+func (m *Module) fn98(v0, v1, v2 int32) int32 {
+	t0 := m.fn99(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn98(v0, v1 int32) int32 {
+func (m *Module) fn99(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	var v5, v6 int64
 	t0 := m.g0
@@ -15503,7 +15667,7 @@ func (m *Module) fn98(v0, v1 int32) int32 {
 		t3 := v2
 		v4 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v4)))
-		m.fn92(v3, v0, v4)
+		m.fn93(v3, v0, v4)
 		mem = m.memory
 		t4 := v2
 		v4 = v1 & i32(63)
@@ -15553,7 +15717,7 @@ l3:
 		store64(mem, uint64(uint32(v2))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v2))+88))
 		store64(mem, uint64(uint32(v2))+192, uint64(t17))
-		m.fn92(v2+i32(176), v2+i32(192), i32(1))
+		m.fn93(v2+i32(176), v2+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v2))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v2))+96, uint64(i64(0)))
@@ -15582,14 +15746,14 @@ l4:
 	store64(mem, uint64(uint32(v2))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v2))+88))
 	store64(mem, uint64(uint32(v2))+192, uint64(t25))
-	m.fn92(v2+i32(176), v2+i32(192), i32(1))
+	m.fn93(v2+i32(176), v2+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(load32(mem, uint64(uint32(v2))+176))
 	v1 = t26
 	m.g0 = v2 + i32(256)
 	return i32_rotr(v1&i32(0xff00ff), i32(8)) | i32_rotr(v1, i32(24))&i32(0xff00ff)
 }
-func (m *Module) fn99(v0, v1, v2 int32) int32 {
+func (m *Module) fn100(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7, v8 int32
 	v3 = v1 & i32(3)
 	v4 = i32(0)
@@ -15644,7 +15808,7 @@ l2:
 	t5 := int32(uint32(int32(uint32(v8)>>16)^v8&i32(0x7fffffff)) % uint32(v2))
 	return t5
 }
-func (m *Module) fn100(v0, v1 int32) int32 {
+func (m *Module) fn101(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	v2 = v1 & i32(3)
 	v3 = i32(0)
@@ -15698,7 +15862,7 @@ l2:
 	v7 = (int32(uint32(v7)>>13) ^ v7) * i32(-1028477387)
 	return int32(uint32(v7)>>16) ^ v7
 }
-func (m *Module) fn101(v0, v1, v2 int32) int32 {
+func (m *Module) fn102(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 & i32(0x7ffffffc)
@@ -15756,7 +15920,7 @@ l3:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6) % uint32(v2))
 	return t6
 }
-func (m *Module) fn102(v0, v1 int32) int32 {
+func (m *Module) fn103(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 & i32(0x7ffffffc)
@@ -15813,7 +15977,7 @@ l3:
 	v5 = (int32(uint32(v1)>>13) ^ v1) * i32(1540483477)
 	return int32(uint32(v5)>>15) ^ v5
 }
-func (m *Module) fn103(v0, v1, v2 int32) int32 {
+func (m *Module) fn104(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 & i32(0x7ffffffc)
@@ -15871,7 +16035,7 @@ l3:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6&i32(0x7fffffff)) % uint32(v2))
 	return t6
 }
-func (m *Module) fn104(v0, v1, v2 int32) int32 {
+func (m *Module) fn105(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
@@ -15927,7 +16091,7 @@ l2:
 	t7 := int32(uint32(t6^v6-v6) % uint32(v2))
 	return t7
 }
-func (m *Module) fn105(v0, v1, v2 int32) int32 {
+func (m *Module) fn106(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	var v8 int64
 	var v9, v10, v11, v12, v13, v14 int32
@@ -15946,7 +16110,7 @@ func (m *Module) fn105(v0, v1, v2 int32) int32 {
 	v0 = i32(0)
 l7:
 	{
-		m.fn79(v3+i32(44), v3+i32(80))
+		m.fn80(v3+i32(44), v3+i32(80))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v3))+44))
 		v1 = t1
@@ -16051,7 +16215,7 @@ l7:
 										if t22 == 0 {
 											goto l18
 										}
-										m.fn79(v3+i32(80), v4)
+										m.fn80(v3+i32(80), v4)
 										mem = m.memory
 										t23 := int32(load32(mem, uint64(uint32(v3))+80))
 										v1 = t23
@@ -16257,15 +16421,15 @@ l7:
 		goto l7
 	}
 }
-func (m *Module) fn106(v0, v1, v2 int32) int32 {
-	t0 := m.fn107(v0, v1)
+func (m *Module) fn107(v0, v1, v2 int32) int32 {
+	t0 := m.fn108(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn107(v0, v1 int32) int32 {
+func (m *Module) fn108(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = i32(0)
 	mem := m.memory
@@ -16424,7 +16588,7 @@ func (m *Module) fn107(v0, v1 int32) int32 {
 l0:
 	return v2
 }
-func (m *Module) fn108(v0, v1, v2 int32) int32 {
+func (m *Module) fn109(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	v3 = i32(-1)
 	v4 = i32(0)
@@ -16553,7 +16717,7 @@ func (m *Module) fn108(v0, v1, v2 int32) int32 {
 		return t12
 	}
 }
-func (m *Module) fn109(v0, v1 int32) int32 {
+func (m *Module) fn110(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	v2 = i32(-1)
 	v3 = i32(0)
@@ -16678,7 +16842,7 @@ l11:
 	}
 	return v4
 }
-func (m *Module) fn110(v0, v1, v2 int32) int32 {
+func (m *Module) fn111(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	if v1 != 0 {
 		goto l0
@@ -16706,7 +16870,7 @@ l5:
 		}
 	l2:
 		v4 = v0 + v1
-		t2 := m.fn111(v0, v5)
+		t2 := m.fn112(v0, v5)
 		v3 = t2 ^ v3
 		t3 := v0
 		v5 = v5 + i32(1)
@@ -16719,14 +16883,14 @@ l5:
 l1:
 	v1 = i32(0)
 l4:
-	t4 := m.fn111(v0, v1)
+	t4 := m.fn112(v0, v1)
 	v5 = t4 ^ v3
 	t5 := v5
 	v5 = v5 >> 31
 	t6 := int32(uint32(t5^v5-v5) % uint32(v2))
 	return t6
 }
-func (m *Module) fn111(v0, v1 int32) int32 {
+func (m *Module) fn112(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -16738,7 +16902,7 @@ func (m *Module) fn111(v0, v1 int32) int32 {
 	v4 = i32(0)
 l14:
 	{
-		m.fn79(v2+i32(16), v2+i32(8))
+		m.fn80(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v5 = t1
@@ -16860,7 +17024,7 @@ l14:
 		goto l13
 	}
 }
-func (m *Module) fn112(v0, v1 int32) int32 {
+func (m *Module) fn113(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	v2 = i32(0)
 	v3 = i32(0)
@@ -16875,7 +17039,7 @@ l3:
 		{
 			t1 := int32(m.memory[uint32(v0+v4)])
 			if t1 == i32(9) {
-				t4 := m.fn111(v0, v4)
+				t4 := m.fn112(v0, v4)
 				v3 = t4 ^ v3
 				t5 := v0
 				v4 = v4 + i32(1)
@@ -16891,11 +17055,11 @@ l3:
 		}
 		v2 = v1
 	l0:
-		t3 := m.fn111(v0, v2)
+		t3 := m.fn112(v0, v2)
 		return t3 ^ v3
 	}
 }
-func (m *Module) fn113(v0, v1, v2 int32) int32 {
+func (m *Module) fn114(v0, v1, v2 int32) int32 {
 	var v3 int64
 	var v4 int32
 	var v5, v6, v7 int64
@@ -16985,7 +17149,7 @@ l0:
 	t11 := int64(uint64((i64_shr_u(int64(uint64(v3)>>32), int64(uint64(v3)>>60))^v3)*i64(0x6eed0e9da4d94a4f)) % uint64(uint32(v2)))
 	return int32(t11)
 }
-func (m *Module) fn114(v0, v1, v2 int32) int32 {
+func (m *Module) fn115(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = i32(25342)
@@ -17044,7 +17208,7 @@ l3:
 	t6 := int32(uint32(t5^v7-v7) % uint32(v2))
 	return t6
 }
-func (m *Module) fn115(v0, v1 int32) int32 {
+func (m *Module) fn116(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = i32(25342)
@@ -17099,20 +17263,20 @@ l3:
 	v6 = (int32(uint32(v6)>>13) ^ v6) * i32(-1028477387)
 	return int32(uint32(v6)>>16) ^ v6
 }
-func (m *Module) fn116(v0, v1, v2 int32) int32 {
-	t0 := m.fn111(v0, v1)
+func (m *Module) fn117(v0, v1, v2 int32) int32 {
+	t0 := m.fn112(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn117(v0, v1, v2 int32) int32 {
-	t0 := m.fn118(v0, v1)
+func (m *Module) fn118(v0, v1, v2 int32) int32 {
+	t0 := m.fn119(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn118(v0, v1 int32) int32 {
+func (m *Module) fn119(v0, v1 int32) int32 {
 	var v2, v3 int32
 	var v4, v5, v6, v7 int64
 	var v8, v9 int32
@@ -17259,8 +17423,8 @@ l3:
 	}
 	return p20
 }
-func (m *Module) fn119(v0, v1, v2 int32) int32 {
-	t0 := m.fn111(v0, v1)
+func (m *Module) fn120(v0, v1, v2 int32) int32 {
+	t0 := m.fn112(v0, v1)
 	v1 = t0 & i32(0x7fffffff)
 	p1 := v1
 	if v1 == i32(0x7fffffff) {
@@ -17269,8 +17433,8 @@ func (m *Module) fn119(v0, v1, v2 int32) int32 {
 	t2 := int32(uint32(p1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn120(v0, v1 int32) int32 {
-	t0 := m.fn111(v0, v1)
+func (m *Module) fn121(v0, v1 int32) int32 {
+	t0 := m.fn112(v0, v1)
 	v1 = t0 & i32(0x7fffffff)
 	p1 := v1
 	if v1 == i32(0x7fffffff) {
@@ -17278,12 +17442,12 @@ func (m *Module) fn120(v0, v1 int32) int32 {
 	}
 	return p1
 }
-func (m *Module) fn121(v0, v1, v2 int32) int32 {
-	t0 := m.fn122(v0, v1)
+func (m *Module) fn122(v0, v1, v2 int32) int32 {
+	t0 := m.fn123(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn122(v0, v1 int32) int32 {
+func (m *Module) fn123(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	var v5, v6 int64
 	var v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18 int32
@@ -17313,7 +17477,7 @@ func (m *Module) fn122(v0, v1 int32) int32 {
 		t3 := v2
 		v4 = int32(uint32(v1) >> 6)
 		store64(mem, uint64(uint32(t3))+80, uint64(uint32(v4)))
-		m.fn92(v3, v0, v4)
+		m.fn93(v3, v0, v4)
 		mem = m.memory
 		t4 := v2
 		v4 = v1 & i32(63)
@@ -17363,7 +17527,7 @@ l3:
 		store64(mem, uint64(uint32(v2))+200, uint64(t16))
 		t17 := int64(load64(mem, uint64(uint32(v2))+88))
 		store64(mem, uint64(uint32(v2))+192, uint64(t17))
-		m.fn92(v2+i32(176), v2+i32(192), i32(1))
+		m.fn93(v2+i32(176), v2+i32(192), i32(1))
 		mem = m.memory
 		store64(mem, uint64(uint32(v2))+88, uint64(i64(0)))
 		store64(mem, uint64(uint32(v2))+96, uint64(i64(0)))
@@ -17392,7 +17556,7 @@ l4:
 	store64(mem, uint64(uint32(v2))+200, uint64(t24))
 	t25 := int64(load64(mem, uint64(uint32(v2))+88))
 	store64(mem, uint64(uint32(v2))+192, uint64(t25))
-	m.fn92(v2+i32(176), v2+i32(192), i32(1))
+	m.fn93(v2+i32(176), v2+i32(192), i32(1))
 	mem = m.memory
 	t26 := int32(mem[uint64(uint32(v2))+177])
 	v1 = t26
@@ -17429,12 +17593,12 @@ l4:
 	m.g0 = v2 + i32(256)
 	return v18 + (v17 + (v16 + (v15 + (v14 + (v13 + (v12 + (v11 + (v10 + (v9 + (v8 + (v7 + (v4 + (v0 + (v3 + v1))))))))))))))
 }
-func (m *Module) fn123(v0, v1, v2 int32) int32 {
-	t0 := m.fn124(v0, v1)
+func (m *Module) fn124(v0, v1, v2 int32) int32 {
+	t0 := m.fn125(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn124(v0, v1 int32) int32 {
+func (m *Module) fn125(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -17556,12 +17720,12 @@ func (m *Module) fn124(v0, v1 int32) int32 {
 	}
 	return i32(13708901)
 }
-func (m *Module) fn125(v0, v1, v2 int32) int32 {
-	t0 := m.fn126(v0, v1)
+func (m *Module) fn126(v0, v1, v2 int32) int32 {
+	t0 := m.fn127(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn126(v0, v1 int32) int32 {
+func (m *Module) fn127(v0, v1 int32) int32 {
 	var v2, v3 int32
 	var v4 int64
 	var v5 int32
@@ -17721,12 +17885,12 @@ l5:
 	v7 = v7 + v6
 	return int32(t34 ^ int64(uint64(v7)>>32) ^ v7)
 }
-func (m *Module) fn127(v0, v1, v2 int32) int32 {
-	t0 := m.fn128(v0, v1)
+func (m *Module) fn128(v0, v1, v2 int32) int32 {
+	t0 := m.fn129(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn128(v0, v1 int32) int32 {
+func (m *Module) fn129(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	v2 = i32(374761393)
 	mem := m.memory
@@ -17794,7 +17958,7 @@ l5:
 	v0 = (int32(uint32(v0)>>13) ^ v0) * i32(-1028477379)
 	return int32(uint32(v0)>>16) ^ v0
 }
-func (m *Module) fn129(v0, v1, v2 int32) int32 {
+func (m *Module) fn130(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 ^ i32(-1756908916)
 	v4 = v1 & i32(3)
@@ -17844,7 +18008,7 @@ l2:
 	t4 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
 	return t4
 }
-func (m *Module) fn130(v0, v1 int32) int32 {
+func (m *Module) fn131(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 ^ i32(-1756908916)
 	v3 = v1 & i32(3)
@@ -17893,13 +18057,13 @@ l2:
 	v1 = (int32(uint32(v2)>>13) ^ v2) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn131(v0, v1, v2 int32) int32 {
+func (m *Module) fn132(v0, v1, v2 int32) int32 {
 	var v3, v4, v5 int32
 	var v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21 int64
 	t0 := m.g0
 	v3 = t0 - i32(32)
 	m.g0 = v3
-	m.fn94(v3+i32(12), v0, v1)
+	m.fn95(v3+i32(12), v0, v1)
 	mem := m.memory
 	t1 := int32(mem[uint64(uint32(v3))+12])
 	v1 = t1
@@ -17981,7 +18145,7 @@ func (m *Module) fn131(v0, v1, v2 int32) int32 {
 	t56 := int64(uint64(t25|t55<<8) % uint64(v6))
 	return int32(t56)
 }
-func (m *Module) fn132(v0, v1, v2 int32) int32 {
+func (m *Module) fn133(v0, v1, v2 int32) int32 {
 	var v3 int64
 	var v4 int32
 	var v5 int64
@@ -18012,15 +18176,15 @@ func (m *Module) fn132(v0, v1, v2 int32) int32 {
 	}
 	return i32(0)
 }
-func (m *Module) fn133(v0, v1, v2 int32) int32 {
-	t0 := m.fn134(v0, v1)
+func (m *Module) fn134(v0, v1, v2 int32) int32 {
+	t0 := m.fn135(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32(t1^v1-v1) % uint32(v2))
 	return t2
 }
-func (m *Module) fn134(v0, v1 int32) int32 {
+func (m *Module) fn135(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -18031,7 +18195,7 @@ func (m *Module) fn134(v0, v1 int32) int32 {
 	v0 = i32(-1)
 l10:
 	{
-		m.fn79(v2+i32(16), v2+i32(8))
+		m.fn80(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v3 = t1
@@ -18116,12 +18280,12 @@ l10:
 		}
 	}
 }
-func (m *Module) fn135(v0, v1, v2 int32) int32 {
-	t0 := m.fn136(v0, v1)
+func (m *Module) fn136(v0, v1, v2 int32) int32 {
+	t0 := m.fn137(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn136(v0, v1 int32) int32 {
+func (m *Module) fn137(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -18132,7 +18296,7 @@ func (m *Module) fn136(v0, v1 int32) int32 {
 	v0 = i32(0)
 l10:
 	{
-		m.fn79(v2+i32(16), v2+i32(8))
+		m.fn80(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v3 = t1
@@ -18219,12 +18383,12 @@ l10:
 		goto l9
 	}
 }
-func (m *Module) fn137(v0, v1, v2 int32) int32 {
-	t0 := m.fn138(v0, v1)
+func (m *Module) fn138(v0, v1, v2 int32) int32 {
+	t0 := m.fn139(v0, v1)
 	t1 := int32(uint32(t0&i32(0x7fffffff)) % uint32(v2))
 	return t1
 }
-func (m *Module) fn138(v0, v1 int32) int32 {
+func (m *Module) fn139(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	v2 = v1 & i32(3)
 	v3 = v1 ^ i32(-1756908916)
@@ -18274,7 +18438,7 @@ l2:
 	v1 = int32(i64_trunc_sat_f64_s(float64(float64(int32(uint32(v3)>>13)^v3) * float64(1.540483477e+09))))
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn139(v0, v1, v2 int32) int32 {
+func (m *Module) fn140(v0, v1, v2 int32) int32 {
 	var v3 int32
 	v3 = i32(-2128831035)
 	mem := m.memory
@@ -18295,7 +18459,7 @@ l0:
 	t1 := int32(uint32(v3) % uint32(v2))
 	return t1
 }
-func (m *Module) fn140(v0, v1, v2 int32) int32 {
+func (m *Module) fn141(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -18378,7 +18542,7 @@ l2:
 	t24 := int32(uint32((v4^i32(-1))&i32(0x7fffffff)) % uint32(v2))
 	return t24
 }
-func (m *Module) fn141(v0, v1, v2 int32) int32 {
+func (m *Module) fn142(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6 int32
 	var v7 int64
 	v3 = v1 & i32(7)
@@ -18464,7 +18628,7 @@ l2:
 	t25 := int32(uint32(t24^v4-v4) % uint32(v2))
 	return t25
 }
-func (m *Module) fn142(v0, v1, v2 int32) int32 {
+func (m *Module) fn143(v0, v1, v2 int32) int32 {
 	var v3 int32
 	{
 		if v1 != 0 {
@@ -18487,12 +18651,12 @@ func (m *Module) fn142(v0, v1, v2 int32) int32 {
 		return t0
 	}
 }
-func (m *Module) fn143(v0, v1, v2 int32) int32 {
-	t0 := m.fn144(v0, v1)
+func (m *Module) fn144(v0, v1, v2 int32) int32 {
+	t0 := m.fn145(v0, v1)
 	t1 := int32(uint32(t0&i32(0x7fffffff)) % uint32(v2))
 	return t1
 }
-func (m *Module) fn144(v0, v1 int32) int32 {
+func (m *Module) fn145(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v2 = t0 - i32(32)
@@ -18503,7 +18667,7 @@ func (m *Module) fn144(v0, v1 int32) int32 {
 	v3 = i32(0)
 l4:
 	{
-		m.fn79(v2+i32(16), v2+i32(8))
+		m.fn80(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v4 = t1
@@ -18572,7 +18736,7 @@ l4:
 			if uint32(v6) < uint32(i32(16)) {
 				goto l1
 			}
-			t4 := m.fn145(v4, v6)
+			t4 := m.fn146(v4, v6)
 			mem = m.memory
 			v7 = t4
 			goto l2
@@ -18602,7 +18766,7 @@ l4:
 		goto l4
 	}
 }
-func (m *Module) fn145(v0, v1 int32) int32 {
+func (m *Module) fn146(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := v1
 	t1 := v0
@@ -18743,12 +18907,12 @@ l2:
 l3:
 	return v7
 }
-func (m *Module) fn146(v0, v1, v2 int32) int32 {
-	t0 := m.fn147(v0, v1)
+func (m *Module) fn147(v0, v1, v2 int32) int32 {
+	t0 := m.fn148(v0, v1)
 	t1 := int32(uint32(t0) % uint32(v2))
 	return t1
 }
-func (m *Module) fn147(v0, v1 int32) int32 {
+func (m *Module) fn148(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	var v8 int64
 	t0 := m.g0
@@ -18760,7 +18924,7 @@ func (m *Module) fn147(v0, v1 int32) int32 {
 	v3 = i32(0)
 l4:
 	{
-		m.fn79(v2+i32(16), v2+i32(8))
+		m.fn80(v2+i32(16), v2+i32(8))
 		mem = m.memory
 		t1 := int32(load32(mem, uint64(uint32(v2))+16))
 		v4 = t1
@@ -18857,7 +19021,7 @@ l4:
 			if uint32(v6) < uint32(i32(16)) {
 				goto l1
 			}
-			t4 := m.fn145(v4, v6)
+			t4 := m.fn146(v4, v6)
 			mem = m.memory
 			v7 = t4
 			goto l2
@@ -18887,7 +19051,7 @@ l4:
 		goto l4
 	}
 }
-func (m *Module) fn148(v0, v1, v2 int32) int32 {
+func (m *Module) fn149(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	v3 = v1 & i32(3)
 	v4 = v1 ^ i32(-1756908916)
@@ -18941,7 +19105,7 @@ l2:
 	t6 := int32(uint32(int32(uint32(v6)>>15)^v6) % uint32(v2))
 	return t6
 }
-func (m *Module) fn149(v0, v1, v2 int32) int32 {
+func (m *Module) fn150(v0, v1, v2 int32) int32 {
 	var v3 int32
 	{
 		if v1 != 0 {
@@ -18966,7 +19130,7 @@ func (m *Module) fn149(v0, v1, v2 int32) int32 {
 		return t0
 	}
 }
-func (m *Module) fn150(v0, v1 int32) int32 {
+func (m *Module) fn151(v0, v1 int32) int32 {
 	var v2 int32
 	if v1 != 0 {
 		v2 = i32(1)
@@ -18985,15 +19149,15 @@ func (m *Module) fn150(v0, v1 int32) int32 {
 	}
 	return i32(1)
 }
-func (m *Module) fn151(v0, v1, v2 int32) int32 {
-	t0 := m.fn111(v0, v1)
+func (m *Module) fn152(v0, v1, v2 int32) int32 {
+	t0 := m.fn112(v0, v1)
 	v1 = t0
 	t1 := v1
 	v1 = v1 >> 31
 	t2 := int32(uint32((t1^v1-v1)&i32(0x7fffffff)) % uint32(v2))
 	return t2
 }
-func (m *Module) fn152(v0, v1, v2 int32) int32 {
+func (m *Module) fn153(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	p0 := v1 + i32(-16)
 	if uint32(v1) < uint32(i32(16)) {
@@ -19052,7 +19216,7 @@ l2:
 	t7 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
 	return t7
 }
-func (m *Module) fn153(v0, v1 int32) int32 {
+func (m *Module) fn154(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	p0 := v1 + i32(-16)
 	if uint32(v1) < uint32(i32(16)) {
@@ -19110,7 +19274,7 @@ l2:
 	v1 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn154(v0, v1, v2 int32) int32 {
+func (m *Module) fn155(v0, v1, v2 int32) int32 {
 	var v3, v4, v5, v6, v7 int32
 	p0 := v1 + i32(-8)
 	if uint32(v1) < uint32(i32(8)) {
@@ -19169,7 +19333,7 @@ l2:
 	t7 := int32(uint32(int32(uint32(v1)>>15)^v1&i32(0x7fffffff)) % uint32(v2))
 	return t7
 }
-func (m *Module) fn155(v0, v1 int32) int32 {
+func (m *Module) fn156(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6 int32
 	p0 := v1 + i32(-8)
 	if uint32(v1) < uint32(i32(8)) {
@@ -19227,7 +19391,172 @@ l2:
 	v1 = (int32(uint32(v4)>>13) ^ v4) * i32(1540483477)
 	return int32(uint32(v1)>>15) ^ v1
 }
-func (m *Module) fn156(v0, v1, v2, v3 int32) {
+func (m *Module) fn157(v0, v1, v2 int32) int32 {
+	var v3, v4, v5, v6, v7, v8, v9 int32
+	mem := m.memory
+	{
+		{
+			t0 := int32(load32(mem, uint64(uint32(v0))+8))
+			v3 = t0
+			if v3&i32(0x18000000) == 0 {
+				goto l0
+			}
+			{
+				if v3&i32(0x10000000) == 0 {
+					if uint32(v2) < uint32(i32(16)) {
+						v5 = i32(0)
+						if v2 == 0 {
+							goto l5
+						}
+						v6 = v1
+						v7 = v2
+					l6:
+						{
+							t3 := int32(int8(mem[uint32(v6)]))
+							t4 := v5
+							var p5 int32
+							if t3 > i32(-65) {
+								p5 = 1
+							}
+							v5 = t4 + p5
+							v6 = v6 + i32(1)
+							v7 = v7 + i32(-1)
+							if v7 != 0 {
+								goto l6
+							}
+							goto l5
+						}
+					}
+					t2 := m.fn146(v1, v2)
+					mem = m.memory
+					v5 = t2
+					goto l5
+				}
+				t1 := int32(load16(mem, uint64(uint32(v0))+14))
+				v4 = t1
+				if v4 != 0 {
+					goto l2
+				}
+				v2 = i32(0)
+				goto l3
+			}
+		l2:
+			v8 = v1 + v2
+			v2 = i32(0)
+			v5 = v1
+			v7 = v4
+		l11:
+			v6 = v5
+			if v6 == v8 {
+				goto l7
+			}
+			{
+				{
+					t6 := int32(int8(mem[uint32(v6)]))
+					v5 = t6
+					if v5 <= i32(-1) {
+						goto l8
+					}
+					v5 = v6 + i32(1)
+					goto l9
+				}
+			l8:
+				if uint32(v5) >= uint32(i32(-32)) {
+					goto l10
+				}
+				v5 = v6 + i32(2)
+				goto l9
+			l10:
+				t8 := v6
+				p7 := i32(3)
+				if uint32(v5) > uint32(i32(-17)) {
+					p7 = i32(4)
+				}
+				v5 = t8 + p7
+			}
+		l9:
+			v2 = v5 - v6 + v2
+			v7 = v7 + i32(-1)
+			if v7 != 0 {
+				goto l11
+			}
+		l3:
+			v7 = i32(0)
+		l7:
+			v5 = v4 - v7
+		l5:
+			t9 := int32(load16(mem, uint64(uint32(v0))+12))
+			t10 := v5
+			v6 = t9
+			if uint32(t10) >= uint32(v6) {
+				goto l0
+			}
+			v9 = v6 - v5
+			v6 = i32(0)
+			v4 = i32(0)
+			switch int32(uint32(v3)>>29) & i32(3) {
+			default:
+				goto l12
+			case 1:
+				v4 = v9
+				goto l12
+			case 2:
+				v4 = int32(uint32(v9&i32(65534)) >> 1)
+			}
+		l12:
+			v8 = v3 & i32(0x1fffff)
+			t11 := int32(load32(mem, uint64(uint32(v0))+4))
+			v7 = t11
+			t12 := int32(load32(mem, uint32(v0)))
+			v0 = t12
+		l17:
+			{
+				if uint32(v6&i32(0xffff)) >= uint32(v4&i32(0xffff)) {
+					v5 = i32(1)
+					t15 := int32(load32(mem, uint64(uint32(v7))+12))
+					t16 := m.t0[uint(t15)].(func(int32, int32, int32) int32)(v0, v1, v2)
+					mem = m.memory
+					if t16 != 0 {
+						goto l16
+					}
+					v2 = (v9 - v4) & i32(0xffff)
+					v6 = i32(0)
+				l19:
+					if uint32(v6&i32(0xffff)) < uint32(v2) {
+						v5 = i32(1)
+						v6 = v6 + i32(1)
+						t17 := int32(load32(mem, uint64(uint32(v7))+16))
+						t18 := m.t0[uint(t17)].(func(int32, int32) int32)(v0, v8)
+						mem = m.memory
+						if t18 != 0 {
+							goto l16
+						}
+						goto l19
+					}
+					return i32(0)
+				}
+				v5 = i32(1)
+				v6 = v6 + i32(1)
+				t13 := int32(load32(mem, uint64(uint32(v7))+16))
+				t14 := m.t0[uint(t13)].(func(int32, int32) int32)(v0, v8)
+				mem = m.memory
+				if t14 != 0 {
+					goto l16
+				}
+				goto l17
+			}
+		}
+	l0:
+		t19 := int32(load32(mem, uint32(v0)))
+		t20 := int32(load32(mem, uint64(uint32(v0))+4))
+		t21 := int32(load32(mem, uint64(uint32(t20))+12))
+		t22 := m.t0[uint(t21)].(func(int32, int32, int32) int32)(t19, v1, v2)
+		v5 = t22
+	}
+l16:
+	return v5
+}
+func (m *Module) fn158(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8, v9 int32
 	v4 = v3
 	v5 = v3
@@ -19310,7 +19639,7 @@ l9:
 	store32(mem, uint64(uint32(v0))+4, uint32(v6))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn157(v0, v1, v2, v3 int32) {
+func (m *Module) fn159(v0, v1, v2, v3 int32) {
 	var v4, v5, v6, v7, v8 int32
 	mem := m.memory
 	{
@@ -19391,11 +19720,11 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v5))
 	store32(mem, uint32(v0), uint32(v7))
 }
-func (m *Module) fn158(v0, v1, v2, v3, v4 int32) {
-	m.fn200(v0, v1, v2, v3, v4)
+func (m *Module) fn160(v0, v1, v2, v3, v4 int32) {
+	m.fn202(v0, v1, v2, v3, v4)
 	panic("unreachable")
 }
-func (m *Module) fn159(v0, v1, v2 int32) {
+func (m *Module) fn161(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16, v17, v18, v19, v20, v21, v22, v23, v24, v25, v26, v27 int32
 	var v28, v29, v30, v31 int64
 	t0 := m.g0
@@ -19448,7 +19777,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 		l2:
 			{
 				if v5 == v2 {
-					t16 := m.fn49(i32(32))
+					t16 := m.fn48(i32(32))
 					mem = m.memory
 					v10 = t16
 					if v10 == 0 {
@@ -19692,7 +20021,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 								if v11 != t44 {
 									goto l31
 								}
-								m.fn160(v3+i32(224), v11, i32(1), i32(4), i32(8))
+								m.fn162(v3+i32(224), v11, i32(1), i32(4), i32(8))
 								mem = m.memory
 								t45 := int32(load32(mem, uint64(uint32(v3))+228))
 								v10 = t45
@@ -19715,7 +20044,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						v2 = t48
 					}
 				l7:
-					m.fn161(v3+i32(176), v10, v11, i32(93836), i32(4))
+					m.fn163(v3+i32(176), v10, v11, i32(93836), i32(4))
 					mem = m.memory
 					t49 := int32(load32(mem, uint64(uint32(v3))+184))
 					store32(mem, uint64(uint32(v3))+144, uint32(t49))
@@ -19896,7 +20225,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 			t77 := int32(load32(mem, uint64(uint32(v3))+76))
 			t78 := v18
 			v19 = t77
-			m.fn163(t76, t78, v19)
+			m.fn165(t76, t78, v19)
 			mem = m.memory
 			store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+136, uint64(i64(0x400000000)))
@@ -19998,7 +20327,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 										}
 									l55:
 										if v23 == 0 {
-											m.fn163(v3+i32(224), v18, v19)
+											m.fn165(v3+i32(224), v18, v19)
 											mem = m.memory
 											v20 = i32(0)
 											store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
@@ -20121,7 +20450,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 										t118 := int32(load32(mem, uint32(v2+i32(102156))))
 										t119 := v15
 										v5 = t118
-										m.fn163(t117, t119, v5)
+										m.fn165(t117, t119, v5)
 										mem = m.memory
 										t120 := int32(load32(mem, uint64(uint32(v3))+180))
 										v2 = t120
@@ -20187,7 +20516,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 												if v12 != t128 {
 													goto l80
 												}
-												m.fn164(v3 + i32(136))
+												m.fn166(v3 + i32(136))
 												mem = m.memory
 												t129 := int32(load32(mem, uint64(uint32(v3))+140))
 												v6 = t129
@@ -20388,7 +20717,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									if v12 != t158 {
 										goto l97
 									}
-									m.fn164(v3 + i32(224))
+									m.fn166(v3 + i32(224))
 									mem = m.memory
 									t159 := int32(load32(mem, uint64(uint32(v3))+228))
 									v7 = t159
@@ -20400,7 +20729,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 								t160 := v3
 								v12 = v12 + i32(1)
 								store32(mem, uint64(uint32(t160))+232, uint32(v12))
-								m.fn165(v3+i32(176), v5, v13, v27, v11, v17, v16)
+								m.fn167(v3+i32(176), v5, v13, v27, v11, v17, v16)
 								mem = m.memory
 								{
 									t161 := int32(load32(mem, uint64(uint32(v3))+144))
@@ -20409,7 +20738,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									if v2 != t162 {
 										goto l98
 									}
-									m.fn166(v3 + i32(136))
+									m.fn168(v3 + i32(136))
 									mem = m.memory
 								}
 							l98:
@@ -20519,14 +20848,14 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									}
 									t284 := int32(load32(mem, uint64(uint32(v4))+4))
 									t285 := int32(load32(mem, uint64(uint32(v4))+8))
-									t286 := m.fn61(t284, t285)
+									t286 := m.fn60(t284, t285)
 									mem = m.memory
 									if t286 != 0 {
 										goto l110
 									}
 									t287 := int32(load32(mem, uint64(uint32(v4))+4))
 									t288 := int32(load32(mem, uint64(uint32(v4))+8))
-									m.fn159(v0, t287, t288)
+									m.fn161(v0, t287, t288)
 									mem = m.memory
 									goto l190
 								default:
@@ -20538,7 +20867,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									t180 := int32(load32(mem, uint64(uint32(v3))+68))
 									t181 := v13
 									v20 = t180
-									m.fn163(t179, t181, v20)
+									m.fn165(t179, t181, v20)
 									mem = m.memory
 									v11 = i32(0)
 									store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
@@ -20754,7 +21083,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 														v23 = t205
 														t206 := int32(load32(mem, uint64(uint32(v8))+16))
 														v25 = t206
-														m.fn163(v3+i32(176), v9, v14)
+														m.fn165(v3+i32(176), v9, v14)
 														mem = m.memory
 														t207 := int32(load32(mem, uint64(uint32(v3))+180))
 														t208 := v3 + i32(16)
@@ -20762,7 +21091,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 														t210 := v27
 														v9 = t207
 														t211 := int32(load32(mem, uint64(uint32(v3))+184))
-														m.fn167(t208, t209, t210, v9, t211)
+														m.fn169(t208, t209, t210, v9, t211)
 														mem = m.memory
 														t212 := int32(load32(mem, uint64(uint32(v3))+16))
 														if t212&i32(1) == 0 {
@@ -20863,7 +21192,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 													}
 												l132:
 													if v11 == 0 {
-														m.fn163(v3+i32(224), v13, v20)
+														m.fn165(v3+i32(224), v13, v20)
 														mem = m.memory
 														v11 = i32(0)
 														store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
@@ -21156,7 +21485,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																}
 																t264 := int32(mem[uint32(v9+v1)])
 																if t264 == i32(58) {
-																	m.fn163(v3+i32(176), v12+v14, v6-v14)
+																	m.fn165(v3+i32(176), v12+v14, v6-v14)
 																	mem = m.memory
 																	t265 := int32(load32(mem, uint64(uint32(v3))+180))
 																	t266 := v3 + i32(8)
@@ -21164,7 +21493,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																	t268 := v20
 																	v2 = t265
 																	t269 := int32(load32(mem, uint64(uint32(v3))+184))
-																	m.fn167(t266, t267, t268, v2, t269)
+																	m.fn169(t266, t267, t268, v2, t269)
 																	mem = m.memory
 																	{
 																		t270 := int32(load32(mem, uint64(uint32(v3))+8))
@@ -21232,7 +21561,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 																					if v11 != t281 {
 																						goto l189
 																					}
-																					m.fn164(v3 + i32(136))
+																					m.fn166(v3 + i32(136))
 																					mem = m.memory
 																					t282 := int32(load32(mem, uint64(uint32(v3))+140))
 																					v17 = t282
@@ -21349,7 +21678,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 												if v11 != t229 {
 													goto l146
 												}
-												m.fn164(v3 + i32(136))
+												m.fn166(v3 + i32(136))
 												mem = m.memory
 												t230 := int32(load32(mem, uint64(uint32(v3))+140))
 												v17 = t230
@@ -21368,7 +21697,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 								}
 							}
 						l110:
-							m.fn168(v0, v4, v15)
+							m.fn170(v0, v4, v15)
 							mem = m.memory
 							goto l190
 						l176:
@@ -21442,7 +21771,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							mem = m.memory
 						}
 					l137:
-						m.fn169(v0, v2, v11)
+						m.fn171(v0, v2, v11)
 						mem = m.memory
 						{
 							if v1 == 0 {
@@ -21657,7 +21986,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 									if uint32(v7) <= uint32(t319-v8) {
 										goto l222
 									}
-									m.fn160(v3+i32(176), v8, v7, i32(1), i32(1))
+									m.fn162(v3+i32(176), v8, v7, i32(1), i32(1))
 									mem = m.memory
 									t320 := int32(load32(mem, uint64(uint32(v3))+180))
 									v5 = t320
@@ -21712,7 +22041,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							t326 := v21
 							t327 := v20
 							v7 = t324
-							m.fn167(t325, t326, t327, v7, v8)
+							m.fn169(t325, t326, t327, v7, v8)
 							mem = m.memory
 							{
 								t328 := int32(load32(mem, uint64(uint32(v3))+32))
@@ -21783,7 +22112,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							}
 						}
 					l211:
-						m.fn167(v3+i32(24), v21, v20, i32(1), i32(0))
+						m.fn169(v3+i32(24), v21, v20, i32(1), i32(0))
 						mem = m.memory
 						v1 = v11
 						t336 := int32(load32(mem, uint64(uint32(v3))+24))
@@ -21846,7 +22175,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					if v23 != t341 {
 						goto l242
 					}
-					m.fn164(v3 + i32(136))
+					m.fn166(v3 + i32(136))
 					mem = m.memory
 					t342 := int32(load32(mem, uint64(uint32(v3))+140))
 					v22 = t342
@@ -21874,7 +22203,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				if t344 == 0 {
 					store32(mem, uint64(uint32(v3))+180, uint32(v5))
 					store32(mem, uint64(uint32(v3))+176, uint32(v9))
-					m.fn169(v0, v3+i32(176), i32(1))
+					m.fn171(v0, v3+i32(176), i32(1))
 					mem = m.memory
 					goto l40
 				}
@@ -21984,7 +22313,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				v1 = v2 + v6*i32(88)
 				v2 = v1 + i32(88)
 			l255:
-				t362 := m.fn49(i32(16))
+				t362 := m.fn48(i32(16))
 				mem = m.memory
 				v6 = t362
 				if v6 == 0 {
@@ -22037,7 +22366,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							if v14 != t370 {
 								goto l262
 							}
-							m.fn160(v3+i32(176), v14, i32(1), i32(4), i32(4))
+							m.fn162(v3+i32(176), v14, i32(1), i32(4), i32(4))
 							mem = m.memory
 							t371 := int32(load32(mem, uint64(uint32(v3))+180))
 							v6 = t371
@@ -22084,7 +22413,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					if v14 != t377 {
 						goto l264
 					}
-					m.fn160(v3+i32(176), v14, i32(1), i32(4), i32(4))
+					m.fn162(v3+i32(176), v14, i32(1), i32(4), i32(4))
 					mem = m.memory
 					t378 := int32(load32(mem, uint64(uint32(v3))+180))
 					v6 = t378
@@ -22113,7 +22442,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 			v2 = t383
 			t384 := int32(load32(mem, uint32(v2+i32(48))))
 			t385 := int32(load32(mem, uint32(v2+i32(52))))
-			m.fn74(t382, t384, t385)
+			m.fn73(t382, t384, t385)
 			mem = m.memory
 			{
 				t386 := int32(load32(mem, uint64(uint32(v3))+48))
@@ -22136,7 +22465,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 		l267:
 			{
 				if uint32(v14) >= uint32(i32(0xaaaaaab)) {
-					m.fn50()
+					m.fn49()
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -22148,7 +22477,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						goto l269
 					}
 					v24 = v14
-					t388 := m.fn49(v2)
+					t388 := m.fn48(v2)
 					mem = m.memory
 					v4 = t388
 					if v4 == 0 {
@@ -22179,7 +22508,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						v15 = t393
 						if v15 == 0 {
 							if v7 == 0 {
-								t395 := m.fn49(i32(13))
+								t395 := m.fn48(i32(13))
 								mem = m.memory
 								v1 = t395
 								if v1 == 0 {
@@ -22236,7 +22565,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						goto l276
 					}
 				}
-				m.fn170(v3+i32(176), v4, v14)
+				m.fn172(v3+i32(176), v4, v14)
 				mem = m.memory
 				t400 := int32(load32(mem, uint64(uint32(v3))+184))
 				store32(mem, uint64(uint32(v3))+232, uint32(t400))
@@ -22456,7 +22785,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 			store32(mem, uint64(uint32(v3))+144, uint32(v9))
 			store32(mem, uint64(uint32(v3))+140, uint32(v1*i32(88)+i32(102104)))
 			store32(mem, uint64(uint32(v3))+136, uint32(v2*i32(88)+i32(102104)))
-			m.fn171(v3+i32(124), v3+i32(136))
+			m.fn173(v3+i32(124), v3+i32(136))
 			mem = m.memory
 			v8 = i32(0)
 			store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
@@ -22485,7 +22814,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					if v8 != t439 {
 						goto l297
 					}
-					m.fn172(v3 + i32(164))
+					m.fn174(v3 + i32(164))
 					mem = m.memory
 					t440 := int32(load32(mem, uint64(uint32(v3))+168))
 					v6 = t440
@@ -22598,7 +22927,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 							if v8 != t458 {
 								goto l304
 							}
-							m.fn172(v3 + i32(164))
+							m.fn174(v3 + i32(164))
 							mem = m.memory
 						}
 					l304:
@@ -22627,7 +22956,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				if v8 != t461 {
 					goto l306
 				}
-				m.fn172(v3 + i32(164))
+				m.fn174(v3 + i32(164))
 				mem = m.memory
 			}
 		l306:
@@ -22661,7 +22990,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					if v2 != t468 {
 						goto l308
 					}
-					m.fn172(v3 + i32(164))
+					m.fn174(v3 + i32(164))
 					mem = m.memory
 					t469 := int32(load32(mem, uint64(uint32(v3))+168))
 					v27 = t469
@@ -22721,7 +23050,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 			if v17 != 0 {
 				p477 = v16
 			}
-			m.fn163(t476, p475, p477)
+			m.fn165(t476, p475, p477)
 			mem = m.memory
 			v5 = i32(0)
 			store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
@@ -22754,7 +23083,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				t484 := int32(load32(mem, uint32(v2+i32(20))))
 				v6 = t484
 				t485 := int32(load32(mem, uint32(v2+i32(4))))
-				m.fn163(v3+i32(176), v1, t485)
+				m.fn165(v3+i32(176), v1, t485)
 				mem = m.memory
 				t486 := int32(load32(mem, uint64(uint32(v3))+180))
 				t487 := v3 + i32(40)
@@ -22762,7 +23091,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				t489 := v7
 				v1 = t486
 				t490 := int32(load32(mem, uint64(uint32(v3))+184))
-				m.fn167(t487, t488, t489, v1, t490)
+				m.fn169(t487, t488, t489, v1, t490)
 				mem = m.memory
 				{
 					{
@@ -22916,7 +23245,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						if v5 != t510 {
 							goto l330
 						}
-						m.fn173(v3 + i32(136))
+						m.fn175(v3 + i32(136))
 						mem = m.memory
 						t511 := int32(load32(mem, uint64(uint32(v3))+140))
 						v11 = t511
@@ -23041,7 +23370,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				v9 = p530
 			}
 		l340:
-			m.fn165(v3+i32(176), v1, v8, v9, v13, v14, v7)
+			m.fn167(v3+i32(176), v1, v8, v9, v13, v14, v7)
 			mem = m.memory
 			{
 				t531 := int32(load32(mem, uint64(uint32(v3))+120))
@@ -23050,7 +23379,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				if v1 != t532 {
 					goto l341
 				}
-				m.fn166(v3 + i32(112))
+				m.fn168(v3 + i32(112))
 				mem = m.memory
 			}
 		l341:
@@ -23106,7 +23435,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 						t548 := int32(load32(mem, uint64(uint32(v3))+116))
 						t549 := v0
 						v12 = t548
-						m.fn168(t549, v12, v1)
+						m.fn170(t549, v12, v1)
 						mem = m.memory
 						v2 = v12
 					l356:
@@ -23183,7 +23512,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 					store32(mem, uint64(uint32(v3))+144, uint32(v2))
 					store32(mem, uint64(uint32(v3))+140, uint32(v8*i32(88)+i32(102104)))
 					store32(mem, uint64(uint32(v3))+136, uint32(v9*i32(88)+i32(102104)))
-					m.fn171(v3+i32(164), v3+i32(136))
+					m.fn173(v3+i32(164), v3+i32(136))
 					mem = m.memory
 					t547 := int32(load32(mem, uint64(uint32(v3))+172))
 					v2 = t547
@@ -23197,7 +23526,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 				}
 			l350:
 				t556 := int32(load32(mem, uint64(uint32(v3))+168))
-				m.fn161(v3+i32(224), t556, v2, i32(88612), i32(2))
+				m.fn163(v3+i32(224), t556, v2, i32(88612), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+184, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(224)))))
 				store64(mem, uint64(uint32(v3))+176, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(156)))))
@@ -23260,7 +23589,7 @@ func (m *Module) fn159(v0, v1, v2 int32) {
 l40:
 	m.g0 = v3 + i32(240)
 }
-func (m *Module) fn160(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -23296,7 +23625,7 @@ l0:
 		p9 = t8
 	}
 	v2 = p9
-	m.fn174(t2, t4, t3, v2, v3, v4)
+	m.fn176(t2, t4, t3, v2, v3, v4)
 	mem = m.memory
 	{
 		t10 := int32(load32(mem, uint64(uint32(v5))+4))
@@ -23316,7 +23645,7 @@ l1:
 	store32(mem, uint64(uint32(v0))+4, uint32(v4))
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn163(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11 int32
 	t0 := m.g0
 	v5 = t0 - i32(16)
@@ -23339,7 +23668,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 			{
 				if v6 == 0 {
 					if v9 <= i32(-1) {
-						m.fn50()
+						m.fn49()
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -23350,7 +23679,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 						v11 = i32(1)
 						goto l5
 					l4:
-						t3 := m.fn49(v9)
+						t3 := m.fn48(v9)
 						mem = m.memory
 						v11 = t3
 						if v11 == 0 {
@@ -23372,7 +23701,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 						if uint32(v6) <= uint32(v9) {
 							goto l7
 						}
-						m.fn160(v5+i32(4), i32(0), v6, i32(1), i32(1))
+						m.fn162(v5+i32(4), i32(0), v6, i32(1), i32(1))
 						mem = m.memory
 						t6 := int32(load32(mem, uint64(uint32(v5))+8))
 						v11 = t6
@@ -23402,7 +23731,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 					l17:
 						{
 							if uint32(v10) <= uint32(i32(1)) {
-								m.fn51(i32(128168), i32(19), i32(128220))
+								m.fn50(i32(128168), i32(19), i32(128220))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23414,7 +23743,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 							store16(mem, uint32(v6), uint16(t11))
 							v10 = v10 + i32(-2)
 							if uint32(v10) < uint32(v11) {
-								m.fn51(i32(128168), i32(19), i32(128220))
+								m.fn50(i32(128168), i32(19), i32(128220))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23439,7 +23768,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 					l21:
 						{
 							if uint32(v10) <= uint32(i32(2)) {
-								m.fn51(i32(128168), i32(19), i32(128220))
+								m.fn50(i32(128168), i32(19), i32(128220))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23453,7 +23782,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 							store16(mem, uint32(v6), uint16(t15))
 							v10 = v10 + i32(-3)
 							if uint32(v10) < uint32(v11) {
-								m.fn51(i32(128168), i32(19), i32(128220))
+								m.fn50(i32(128168), i32(19), i32(128220))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23478,7 +23807,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 					l25:
 						{
 							if uint32(v10) <= uint32(i32(3)) {
-								m.fn51(i32(128168), i32(19), i32(128220))
+								m.fn50(i32(128168), i32(19), i32(128220))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23490,7 +23819,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 							store32(mem, uint32(v6), uint32(t18))
 							v10 = v10 + i32(-4)
 							if uint32(v10) < uint32(v11) {
-								m.fn51(i32(128168), i32(19), i32(128220))
+								m.fn50(i32(128168), i32(19), i32(128220))
 								mem = m.memory
 								panic("unreachable")
 							}
@@ -23520,7 +23849,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 					goto l2
 				}
 			}
-			m.fn48(i32(128236), i32(53), i32(128292))
+			m.fn47(i32(128236), i32(53), i32(128292))
 			mem = m.memory
 			panic("unreachable")
 		}
@@ -23532,7 +23861,7 @@ func (m *Module) fn161(v0, v1, v2, v3, v4 int32) {
 l26:
 	m.g0 = v5 + i32(16)
 }
-func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn164(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -23548,7 +23877,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 	store64(mem, uint64(uint32(v5))+48, uint64(i64(0x100000000)))
 	store32(mem, uint64(uint32(v5))+72, uint32(v1))
 	store32(mem, uint64(uint32(v5))+76, uint32(v1+v2))
-	m.fn175(v5+i32(48), v5+i32(72))
+	m.fn177(v5+i32(48), v5+i32(72))
 	mem = m.memory
 	{
 		t1 := int32(load32(mem, uint64(uint32(v5))+72))
@@ -23577,7 +23906,7 @@ func (m *Module) fn162(v0, v1, v2, v3, v4 int32) {
 			if uint32(t5-v1) > uint32(i32(2)) {
 				goto l2
 			}
-			m.fn160(v5+i32(48), v1, i32(3), i32(1), i32(1))
+			m.fn162(v5+i32(48), v1, i32(3), i32(1), i32(1))
 			mem = m.memory
 			t7 := int32(load32(mem, uint64(uint32(v5))+56))
 			v1 = t7
@@ -23694,7 +24023,7 @@ l0:
 		return
 	}
 }
-func (m *Module) fn163(v0, v1, v2 int32) {
+func (m *Module) fn165(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11, v12 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -23795,7 +24124,7 @@ l2:
 			if uint32(v8) <= uint32(t8-v4) {
 				goto l10
 			}
-			m.fn160(v3+i32(4), v4, v8, i32(1), i32(1))
+			m.fn162(v3+i32(4), v4, v8, i32(1), i32(1))
 			mem = m.memory
 			t9 := int32(load32(mem, uint64(uint32(v3))+8))
 			v7 = t9
@@ -23849,7 +24178,7 @@ l0:
 	store64(mem, uint32(v0), uint64(t13))
 	m.g0 = v3 + i32(16)
 }
-func (m *Module) fn164(v0 int32) {
+func (m *Module) fn166(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -23866,7 +24195,7 @@ func (m *Module) fn164(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn174(t2, t4, t3, v2, i32(4), i32(8))
+	m.fn176(t2, t4, t3, v2, i32(4), i32(8))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -23886,14 +24215,14 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn165(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn167(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7, v8, v9 int32
 	t0 := m.g0
 	v7 = t0 - i32(16)
 	m.g0 = v7
 	mem := m.memory
 	if v2 <= i32(-1) {
-		m.fn50()
+		m.fn49()
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -23904,7 +24233,7 @@ func (m *Module) fn165(v0, v1, v2, v3, v4, v5, v6 int32) {
 		v8 = i32(1)
 		goto l2
 	l1:
-		t1 := m.fn49(v2)
+		t1 := m.fn48(v2)
 		mem = m.memory
 		v8 = t1
 		if v8 == 0 {
@@ -23931,7 +24260,7 @@ l2:
 l6:
 	{
 		if v4 == v1 {
-			m.fn160(v7+i32(4), v2, i32(1), i32(1), i32(1))
+			m.fn162(v7+i32(4), v2, i32(1), i32(1), i32(1))
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v7))+8))
 			v8 = t3
@@ -23945,7 +24274,7 @@ l6:
 				if uint32(v4) <= uint32(t6-v1) {
 					goto l7
 				}
-				m.fn160(v7+i32(4), v1, v4, i32(1), i32(1))
+				m.fn162(v7+i32(4), v1, v4, i32(1), i32(1))
 				mem = m.memory
 				t7 := int32(load32(mem, uint64(uint32(v7))+8))
 				v8 = t7
@@ -24005,7 +24334,7 @@ l4:
 			if t11 != v2 {
 				goto l13
 			}
-			m.fn160(v7+i32(4), v2, i32(1), i32(1), i32(1))
+			m.fn162(v7+i32(4), v2, i32(1), i32(1), i32(1))
 			mem = m.memory
 			t12 := int32(load32(mem, uint64(uint32(v7))+8))
 			v8 = t12
@@ -24029,7 +24358,7 @@ l4:
 				goto l16
 			}
 		l14:
-			m.fn160(v7+i32(4), v1, v6, i32(1), i32(1))
+			m.fn162(v7+i32(4), v1, v6, i32(1), i32(1))
 			mem = m.memory
 			t16 := int32(load32(mem, uint64(uint32(v7))+8))
 			v8 = t16
@@ -24051,7 +24380,7 @@ l10:
 	store64(mem, uint32(v0), uint64(t19))
 	m.g0 = v7 + i32(16)
 }
-func (m *Module) fn166(v0 int32) {
+func (m *Module) fn168(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -24068,7 +24397,7 @@ func (m *Module) fn166(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn174(t2, t4, t3, v2, i32(4), i32(12))
+	m.fn176(t2, t4, t3, v2, i32(4), i32(12))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -24088,7 +24417,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn167(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn169(v0, v1, v2, v3, v4 int32) {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13 int32
 	t0 := m.g0
 	v5 = t0 - i32(96)
@@ -24203,7 +24532,7 @@ l0:
 	l7:
 		store32(mem, uint64(uint32(v5))+40, uint32(i32(0)))
 		store64(mem, uint64(uint32(v5))+32, uint64(i64(0x100000000)))
-		m.fn178(v5+i32(32), v1, v1+v2)
+		m.fn180(v5+i32(32), v1, v1+v2)
 		mem = m.memory
 		t24 := int32(load32(mem, uint64(uint32(v5))+40))
 		v10 = t24
@@ -24213,7 +24542,7 @@ l0:
 		v9 = t26
 		store32(mem, uint64(uint32(v5))+40, uint32(i32(0)))
 		store64(mem, uint64(uint32(v5))+32, uint64(i64(0x100000000)))
-		m.fn178(v5+i32(32), v3, v3+v4)
+		m.fn180(v5+i32(32), v3, v3+v4)
 		mem = m.memory
 		t27 := int32(load32(mem, uint64(uint32(v5))+36))
 		v12 = t27
@@ -24327,9 +24656,9 @@ l0:
 								goto l21
 							}
 						l20:
-							m.fn179(v5+i32(32), v1, v2)
+							m.fn181(v5+i32(32), v1, v2)
 							mem = m.memory
-							m.fn180(v5+i32(20), v5+i32(32))
+							m.fn182(v5+i32(20), v5+i32(32))
 							mem = m.memory
 							t40 := int32(load32(mem, uint64(uint32(v5))+20))
 							if t40 == 0 {
@@ -24353,9 +24682,9 @@ l0:
 								goto l25
 							}
 						l24:
-							m.fn179(v5+i32(32), v3, v4)
+							m.fn181(v5+i32(32), v3, v4)
 							mem = m.memory
-							m.fn180(v5+i32(20), v5+i32(32))
+							m.fn182(v5+i32(20), v5+i32(32))
 							mem = m.memory
 							t43 := int32(load32(mem, uint64(uint32(v5))+20))
 							if t43 != i32(1) {
@@ -24378,9 +24707,9 @@ l0:
 						if p48^p49 != 0 {
 							goto l1
 						}
-						m.fn181(v5+i32(8), v1, v2)
+						m.fn183(v5+i32(8), v1, v2)
 						mem = m.memory
-						m.fn181(v5+i32(20), v3, v4)
+						m.fn183(v5+i32(20), v3, v4)
 						mem = m.memory
 						v1 = i32(1)
 						t50 := int32(load32(mem, uint64(uint32(v5))+16))
@@ -24401,7 +24730,7 @@ l0:
 					v8 = i32(1)
 					goto l27
 				l23:
-					t53 := m.fn49(v2)
+					t53 := m.fn48(v2)
 					mem = m.memory
 					v8 = t53
 					if v8 == 0 {
@@ -24428,7 +24757,7 @@ l0:
 				v4 = i32(0)
 				goto l31
 			l30:
-				t54 := m.fn49(v4)
+				t54 := m.fn48(v4)
 				mem = m.memory
 				v1 = t54
 				if v1 == 0 {
@@ -24565,7 +24894,7 @@ l0:
 							t70 := int32(mem[uint32(v11)])
 							v1 = t70
 							t71 := int32(mem[uint32(v12)])
-							m.fn182(v5+i32(32), t71)
+							m.fn184(v5+i32(32), t71)
 							mem = m.memory
 							t72 := int32(load32(mem, uint64(uint32(v5))+32))
 							if t72 != i32(1) {
@@ -24575,7 +24904,7 @@ l0:
 							v7 = t73
 							t74 := int32(load32(mem, uint64(uint32(v5))+36))
 							v9 = t74
-							m.fn182(v5+i32(32), v1)
+							m.fn184(v5+i32(32), v1)
 							mem = m.memory
 							t75 := int32(load32(mem, uint64(uint32(v5))+32))
 							if t75 == 0 {
@@ -24636,7 +24965,7 @@ l0:
 	l53:
 		{
 			if v9 == v1 {
-				t89 := m.fn183(v8, v2, v3, v4, v7)
+				t89 := m.fn185(v8, v2, v3, v4, v7)
 				mem = m.memory
 				v6 = t89
 				goto l50
@@ -24647,7 +24976,7 @@ l0:
 			t86 := v3
 			t87 := v4
 			v1 = v1 + i32(1)
-			t88 := m.fn183(t84, t85, t86, t87, v1)
+			t88 := m.fn185(t84, t85, t86, t87, v1)
 			mem = m.memory
 			if t88 == 0 {
 				goto l53
@@ -24732,7 +25061,7 @@ l1:
 	store32(mem, uint32(v0), uint32(v6))
 	m.g0 = v5 + i32(96)
 }
-func (m *Module) fn168(v0, v1, v2 int32) {
+func (m *Module) fn170(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24741,7 +25070,7 @@ func (m *Module) fn168(v0, v1, v2 int32) {
 	{
 		{
 			if v2 == 0 {
-				t4 := m.fn49(i32(140))
+				t4 := m.fn48(i32(140))
 				mem = m.memory
 				v1 = t4
 				if v1 == 0 {
@@ -24756,7 +25085,7 @@ func (m *Module) fn168(v0, v1, v2 int32) {
 				goto l6
 			}
 			v4 = v2 << 3
-			t1 := m.fn49(v4)
+			t1 := m.fn48(v4)
 			mem = m.memory
 			v5 = t1
 			if v5 == 0 {
@@ -24783,7 +25112,7 @@ func (m *Module) fn168(v0, v1, v2 int32) {
 				t6 := v5
 				v1 = v2 + i32(-1)
 				store32(mem, uint32(t5), uint32(t6+v1<<3))
-				m.fn161(v3+i32(4), v5, v1, i32(88612), i32(2))
+				m.fn163(v3+i32(4), v5, v1, i32(88612), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(12)))<<32|int64(uint32(v3))))
 				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(4)))))
@@ -24856,7 +25185,7 @@ func (m *Module) fn168(v0, v1, v2 int32) {
 l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn169(v0, v1, v2 int32) {
+func (m *Module) fn171(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -24865,7 +25194,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 	{
 		{
 			if v2 == 0 {
-				t4 := m.fn49(i32(140))
+				t4 := m.fn48(i32(140))
 				mem = m.memory
 				v7 = t4
 				if v7 == 0 {
@@ -24880,7 +25209,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 				goto l6
 			}
 			v4 = v2 << 3
-			t1 := m.fn49(v4)
+			t1 := m.fn48(v4)
 			mem = m.memory
 			v5 = t1
 			if v5 == 0 {
@@ -24905,7 +25234,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 				t6 := v5
 				v7 = v2 + i32(-1)
 				store32(mem, uint32(t5), uint32(t6+v7<<3))
-				m.fn161(v3+i32(4), v5, v7, i32(88612), i32(2))
+				m.fn163(v3+i32(4), v5, v7, i32(88612), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+24, uint64(int64(uint32(i32(12)))<<32|int64(uint32(v3))))
 				store64(mem, uint64(uint32(v3))+16, uint64(int64(uint32(i32(8)))<<32|int64(uint32(v3+i32(4)))))
@@ -24978,7 +25307,7 @@ func (m *Module) fn169(v0, v1, v2 int32) {
 l6:
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn170(v0, v1, v2 int32) {
+func (m *Module) fn172(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v3 = t0 - i32(16)
@@ -24993,7 +25322,7 @@ l1:
 	{
 		if v6 == 0 {
 			if v5 <= i32(-1) {
-				m.fn50()
+				m.fn49()
 				panic("unreachable")
 			}
 			{
@@ -25003,7 +25332,7 @@ l1:
 				v9 = i32(1)
 				goto l4
 			l3:
-				t3 := m.fn49(v5)
+				t3 := m.fn48(v5)
 				mem = m.memory
 				v9 = t3
 				if v9 == 0 {
@@ -25024,7 +25353,7 @@ l1:
 				if uint32(v6) <= uint32(v5) {
 					goto l6
 				}
-				m.fn160(v3+i32(4), i32(0), v6, i32(1), i32(1))
+				m.fn162(v3+i32(4), i32(0), v6, i32(1), i32(1))
 				mem = m.memory
 				t6 := int32(load32(mem, uint64(uint32(v3))+8))
 				v9 = t6
@@ -25054,7 +25383,7 @@ l1:
 		l13:
 			{
 				if uint32(v8) <= uint32(i32(1)) {
-					m.fn51(i32(128168), i32(19), i32(128220))
+					m.fn50(i32(128168), i32(19), i32(128220))
 					panic("unreachable")
 				}
 				t9 := int32(load32(mem, uint32(v7+i32(-4))))
@@ -25064,7 +25393,7 @@ l1:
 				store16(mem, uint32(v1), uint16(i32(8251)))
 				v8 = v8 + i32(-2)
 				if uint32(v8) < uint32(v6) {
-					m.fn51(i32(128168), i32(19), i32(128220))
+					m.fn50(i32(128168), i32(19), i32(128220))
 					panic("unreachable")
 				}
 				v1 = v1 + i32(2)
@@ -25098,11 +25427,11 @@ l1:
 			goto l1
 		}
 	}
-	m.fn48(i32(128236), i32(53), i32(128292))
+	m.fn47(i32(128236), i32(53), i32(128292))
 	mem = m.memory
 	panic("unreachable")
 }
-func (m *Module) fn171(v0, v1 int32) {
+func (m *Module) fn173(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25164,7 +25493,7 @@ func (m *Module) fn171(v0, v1 int32) {
 				goto l4
 			}
 		}
-		t13 := m.fn49(i32(32))
+		t13 := m.fn48(i32(32))
 		mem = m.memory
 		v10 = t13
 		if v10 == 0 {
@@ -25230,7 +25559,7 @@ func (m *Module) fn171(v0, v1 int32) {
 				if v9 != t21 {
 					goto l11
 				}
-				m.fn160(v2+i32(4), v9, i32(1), i32(4), i32(8))
+				m.fn162(v2+i32(4), v9, i32(1), i32(4), i32(8))
 				mem = m.memory
 				t22 := int32(load32(mem, uint64(uint32(v2))+8))
 				v10 = t22
@@ -25252,7 +25581,7 @@ l0:
 l12:
 	m.g0 = v2 + i32(16)
 }
-func (m *Module) fn172(v0 int32) {
+func (m *Module) fn174(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -25269,7 +25598,7 @@ func (m *Module) fn172(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn174(t2, t4, t3, v2, i32(4), i32(24))
+	m.fn176(t2, t4, t3, v2, i32(4), i32(24))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -25289,7 +25618,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn173(v0 int32) {
+func (m *Module) fn175(v0 int32) {
 	var v1, v2, v3 int32
 	t0 := m.g0
 	v1 = t0 - i32(16)
@@ -25306,7 +25635,7 @@ func (m *Module) fn173(v0 int32) {
 		p5 = v2
 	}
 	v2 = p5
-	m.fn174(t2, t4, t3, v2, i32(4), i32(16))
+	m.fn176(t2, t4, t3, v2, i32(4), i32(16))
 	mem = m.memory
 	{
 		t6 := int32(load32(mem, uint64(uint32(v1))+4))
@@ -25326,7 +25655,7 @@ l0:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	m.g0 = v1 + i32(16)
 }
-func (m *Module) fn174(v0, v1, v2, v3, v4, v5 int32) {
+func (m *Module) fn176(v0, v1, v2, v3, v4, v5 int32) {
 	var v6, v7 int32
 	var v8 int64
 	v6 = i32(1)
@@ -25363,7 +25692,7 @@ l2:
 		v7 = v4
 		goto l6
 	l5:
-		t1 := m.fn49(v3)
+		t1 := m.fn48(v3)
 		mem = m.memory
 		v7 = t1
 	}
@@ -25382,7 +25711,7 @@ l1:
 	store32(mem, uint32(v0+v7), uint32(v3))
 	store32(mem, uint32(v0), uint32(v6))
 }
-func (m *Module) fn175(v0, v1 int32) {
+func (m *Module) fn177(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	mem := m.memory
 	{
@@ -25410,7 +25739,7 @@ func (m *Module) fn175(v0, v1 int32) {
 		if uint32(t8) <= uint32(t6-v5) {
 			goto l0
 		}
-		m.fn160(v0, v5, v4, i32(1), i32(1))
+		m.fn162(v0, v5, v4, i32(1), i32(1))
 		mem = m.memory
 	}
 l0:
@@ -25502,7 +25831,7 @@ l14:
 			if uint32(v7) <= uint32(t20-v5) {
 				goto l9
 			}
-			m.fn160(v0, v5, v7, i32(1), i32(1))
+			m.fn162(v0, v5, v7, i32(1), i32(1))
 			mem = m.memory
 			t21 := int32(load32(mem, uint64(uint32(v0))+8))
 			v8 = t21
@@ -25543,7 +25872,7 @@ l14:
 		}
 	}
 }
-func (m *Module) fn176(v0, v1 int32) int32 {
+func (m *Module) fn178(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13, v14 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -25642,7 +25971,7 @@ func (m *Module) fn176(v0, v1 int32) int32 {
 			}
 		l7:
 			v0 = v0 + v10
-			m.fn177(v2, v1, i32(65537))
+			m.fn179(v2, v1, i32(65537))
 			mem = m.memory
 			{
 				t14 := int32(mem[uint64(uint32(v2))+13])
@@ -25741,7 +26070,7 @@ func (m *Module) fn176(v0, v1 int32) int32 {
 					goto l17
 				}
 			l11:
-				m.fn158(v4, v3, v9, v0, i32(131428))
+				m.fn160(v4, v3, v9, v0, i32(131428))
 				mem = m.memory
 				panic("unreachable")
 			l17:
@@ -25835,14 +26164,14 @@ func (m *Module) fn176(v0, v1 int32) int32 {
 			goto l0
 		}
 	l26:
-		m.fn158(v4, v3, v9, v10, i32(131444))
+		m.fn160(v4, v3, v9, v10, i32(131444))
 		panic("unreachable")
 	}
 l0:
 	m.g0 = v2 + i32(16)
 	return v5
 }
-func (m *Module) fn177(v0, v1, v2 int32) {
+func (m *Module) fn179(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8 int32
 	t0 := m.g0
 	v3 = t0 - i32(32)
@@ -25871,7 +26200,7 @@ func (m *Module) fn177(v0, v1, v2 int32) {
 				goto l9
 			}
 			if v2&i32(1) != 0 {
-				t1 := m.fn198(v1)
+				t1 := m.fn200(v1)
 				mem = m.memory
 				if t1 == 0 {
 					goto l13
@@ -26076,7 +26405,7 @@ func (m *Module) fn177(v0, v1, v2 int32) {
 				v8 = t20
 				if v8 < i32(0) {
 					if v7 == i32(504) {
-						m.fn199(i32(131200))
+						m.fn201(i32(131200))
 						mem = m.memory
 						panic("unreachable")
 					}
@@ -26139,7 +26468,7 @@ func (m *Module) fn177(v0, v1, v2 int32) {
 			v8 = t22
 			if v8 < i32(0) {
 				if v7 == i32(292) {
-					m.fn199(i32(131200))
+					m.fn201(i32(131200))
 					mem = m.memory
 					panic("unreachable")
 				}
@@ -26205,7 +26534,7 @@ l16:
 	mem[uint64(uint32(v0))+12] = byte(v2)
 	m.g0 = v3 + i32(32)
 }
-func (m *Module) fn178(v0, v1, v2 int32) {
+func (m *Module) fn180(v0, v1, v2 int32) {
 	var v3, v4, v5 int32
 	mem := m.memory
 	if v1 == v2 {
@@ -26263,7 +26592,7 @@ l2:
 			if t5 != v5 {
 				goto l6
 			}
-			m.fn160(v0, v5, i32(1), i32(1), i32(1))
+			m.fn162(v0, v5, i32(1), i32(1), i32(1))
 			mem = m.memory
 			t6 := int32(load32(mem, uint64(uint32(v0))+8))
 			v4 = t6
@@ -26278,7 +26607,7 @@ l5:
 		goto l7
 	}
 }
-func (m *Module) fn179(v0, v1, v2 int32) {
+func (m *Module) fn181(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9, v10, v11 int32
 	var v12 int64
 	var v13 int32
@@ -26622,7 +26951,7 @@ l11:
 	m.fn34(v4, v5, i32(5), i32(0x1f888))
 	panic("unreachable")
 }
-func (m *Module) fn180(v0, v1 int32) {
+func (m *Module) fn182(v0, v1 int32) {
 	var v2, v3, v4, v5, v6, v7, v8, v9 int32
 	mem := m.memory
 	{
@@ -26640,11 +26969,11 @@ func (m *Module) fn180(v0, v1 int32) {
 			{
 				t20 := int32(load32(mem, uint64(uint32(v1))+36))
 				if t20 == i32(-1) {
-					m.fn185(v0, v5, v3, v2, v4, v7, i32(1))
+					m.fn187(v0, v5, v3, v2, v4, v7, i32(1))
 					mem = m.memory
 					return
 				}
-				m.fn185(v0, v5, v3, v2, v4, v7, i32(0))
+				m.fn187(v0, v5, v3, v2, v4, v7, i32(0))
 				mem = m.memory
 				return
 			}
@@ -26781,7 +27110,7 @@ l14:
 	v2 = i32(1)
 l4:
 	mem[uint64(uint32(v1))+12] = byte((v2 ^ i32(-1)) & i32(1))
-	m.fn158(v4, v3, v5, v3, i32(46684))
+	m.fn160(v4, v3, v5, v3, i32(46684))
 	mem = m.memory
 	panic("unreachable")
 l10:
@@ -26793,14 +27122,14 @@ l16:
 	store32(mem, uint64(uint32(v0))+4, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(1)))
 }
-func (m *Module) fn181(v0, v1, v2 int32) {
+func (m *Module) fn183(v0, v1, v2 int32) {
 	var v3, v4, v5, v6, v7, v8, v9 int32
 	t0 := m.g0
 	v3 = t0 - i32(112)
 	m.g0 = v3
 	mem := m.memory
 	{
-		t1 := m.fn49(i32(32))
+		t1 := m.fn48(i32(32))
 		mem = m.memory
 		v4 = t1
 		if v4 == 0 {
@@ -26812,13 +27141,13 @@ func (m *Module) fn181(v0, v1, v2 int32) {
 		store32(mem, uint64(uint32(v3))+20, uint32(i32(0)))
 		store32(mem, uint64(uint32(v3))+16, uint32(v4))
 		store32(mem, uint64(uint32(v3))+12, uint32(i32(32)))
-		m.fn179(v3+i32(24), v1, v2)
+		m.fn181(v3+i32(24), v1, v2)
 		mem = m.memory
 		v6 = i32(0)
 		v7 = i32(1)
 	l6:
 		store32(mem, uint64(uint32(v3))+88, uint32(v7+i32(-1)))
-		m.fn180(v3+i32(100), v3+i32(24))
+		m.fn182(v3+i32(100), v3+i32(24))
 		mem = m.memory
 		{
 			t2 := int32(load32(mem, uint64(uint32(v3))+100))
@@ -26833,7 +27162,7 @@ func (m *Module) fn181(v0, v1, v2 int32) {
 					if uint32(v7) <= uint32(t5-v5) {
 						goto l3
 					}
-					m.fn160(v3+i32(12), v5, v7, i32(1), i32(1))
+					m.fn162(v3+i32(12), v5, v7, i32(1), i32(1))
 					mem = m.memory
 					t6 := int32(load32(mem, uint64(uint32(v3))+16))
 					v4 = t6
@@ -26873,7 +27202,7 @@ l2:
 		if uint32(v6) <= uint32(t10-v5) {
 			goto l7
 		}
-		m.fn160(v3+i32(12), v5, v6, i32(1), i32(1))
+		m.fn162(v3+i32(12), v5, v6, i32(1), i32(1))
 		mem = m.memory
 		t11 := int32(load32(mem, uint64(uint32(v3))+16))
 		v4 = t11
@@ -26896,7 +27225,7 @@ l9:
 	store32(mem, uint64(uint32(v0))+8, uint32(v5+v6))
 	m.g0 = v3 + i32(112)
 }
-func (m *Module) fn182(v0, v1 int32) {
+func (m *Module) fn184(v0, v1 int32) {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(48)
@@ -27007,7 +27336,7 @@ l6:
 	store32(mem, uint32(v0), uint32(v3))
 	m.g0 = v2 + i32(48)
 }
-func (m *Module) fn183(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn185(v0, v1, v2, v3, v4 int32) int32 {
 	var v5, v6, v7, v8, v9, v10, v11, v12, v13, v14, v15, v16 int32
 	mem := m.memory
 l8:
@@ -27124,17 +27453,17 @@ l8:
 		t16 := v2
 		t17 := v15
 		v4 = v4 + i32(-1)
-		t18 := m.fn183(t14, t15, t16, t17, v4)
+		t18 := m.fn185(t14, t15, t16, t17, v4)
 		mem = m.memory
 		if t18 != 0 {
 			goto l2
 		}
-		t19 := m.fn183(v12, v10, v6, v5, v4)
+		t19 := m.fn185(v12, v10, v6, v5, v4)
 		mem = m.memory
 		if t19 != 0 {
 			goto l2
 		}
-		t20 := m.fn183(v11, v9, v6, v5, v4)
+		t20 := m.fn185(v11, v9, v6, v5, v4)
 		mem = m.memory
 		if t20 != 0 {
 			goto l2
@@ -27148,17 +27477,17 @@ l8:
 l2:
 	return v7
 }
-func (m *Module) fn184(v0, v1 int32) int32 {
+func (m *Module) fn186(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := v1
 	v0 = t0
 	t2 := int32(load32(mem, uint32(v0)))
 	t3 := int32(load32(mem, uint64(uint32(v0))+4))
-	t4 := m.fn43(t1, t2, t3)
+	t4 := m.fn157(t1, t2, t3)
 	return t4
 }
-func (m *Module) fn185(v0, v1, v2, v3, v4, v5, v6 int32) {
+func (m *Module) fn187(v0, v1, v2, v3, v4, v5, v6 int32) {
 	var v7, v8, v9, v10, v11, v12, v13 int32
 	var v14 int64
 	var v15, v16, v17, v18, v19, v20 int32
@@ -27313,7 +27642,7 @@ l0:
 	store32(mem, uint64(uint32(v1))+20, uint32(v3))
 	store32(mem, uint32(v0), uint32(i32(0)))
 }
-func (m *Module) fn186(v0 int32) {
+func (m *Module) fn188(v0 int32) {
 	var v1, v2, v3 int32
 	mem := m.memory
 	{
@@ -27348,7 +27677,7 @@ func (m *Module) fn186(v0 int32) {
 		m.fn9(v2)
 	}
 }
-func (m *Module) fn187(v0, v1, v2 int32) int32 {
+func (m *Module) fn189(v0, v1, v2 int32) int32 {
 	var v3 int32
 	mem := m.memory
 	{
@@ -27360,7 +27689,7 @@ func (m *Module) fn187(v0, v1, v2 int32) int32 {
 			if uint32(t2) <= uint32(t0-v3) {
 				goto l0
 			}
-			m.fn160(v0, v3, v2, i32(1), i32(1))
+			m.fn162(v0, v3, v2, i32(1), i32(1))
 			mem = m.memory
 			t3 := int32(load32(mem, uint64(uint32(v0))+8))
 			v3 = t3
@@ -27381,7 +27710,7 @@ l2:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn188(v0, v1 int32) int32 {
+func (m *Module) fn190(v0, v1 int32) int32 {
 	var v2, v3, v4, v5, v6, v7 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint64(uint32(v0))+8))
@@ -27412,7 +27741,7 @@ l1:
 		if uint32(v3) <= uint32(t2-v2) {
 			goto l3
 		}
-		m.fn160(v0, v2, v3, i32(1), i32(1))
+		m.fn162(v0, v2, v3, i32(1), i32(1))
 		mem = m.memory
 		t3 := int32(load32(mem, uint64(uint32(v0))+8))
 		v4 = t3
@@ -27449,15 +27778,15 @@ l6:
 	store32(mem, uint64(uint32(v0))+8, uint32(v3+v2))
 	return i32(0)
 }
-func (m *Module) fn189(v0, v1, v2 int32) int32 {
-	t0 := m.fn45(v0, i32(78480), v1, v2)
+func (m *Module) fn191(v0, v1, v2 int32) int32 {
+	t0 := m.fn44(v0, i32(78480), v1, v2)
 	return t0
 }
-func (m *Module) fn190() {
-	m.fn51(i32(131216), i32(115), i32(88456))
+func (m *Module) fn192() {
+	m.fn50(i32(131216), i32(115), i32(88456))
 	panic("unreachable")
 }
-func (m *Module) fn191(v0, v1 int32) int32 {
+func (m *Module) fn193(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0+i32(4))))
@@ -27560,7 +27889,7 @@ l2:
 	}
 	return i32(1)
 }
-func (m *Module) fn192(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn194(v0, v1, v2, v3, v4 int32) {
 	var v5 int32
 	var v6 int64
 	var v7 int32
@@ -27635,14 +27964,14 @@ l0:
 	store32(mem, uint32(v0), uint32(i32(0)))
 	m.g0 = v5 + i32(48)
 }
-func (m *Module) fn193(v0, v1 int32) int32 {
+func (m *Module) fn195(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
-	t2 := m.fn43(v1, t0, t1)
+	t2 := m.fn157(v1, t0, t1)
 	return t2
 }
-func (m *Module) fn194(v0, v1 int32) int32 {
+func (m *Module) fn196(v0, v1 int32) int32 {
 	mem := m.memory
 	t0 := int32(load32(mem, uint32(v0)))
 	t1 := int32(load32(mem, uint64(uint32(v0))+4))
@@ -27650,7 +27979,7 @@ func (m *Module) fn194(v0, v1 int32) int32 {
 	t3 := m.t0[uint(t2)].(func(int32, int32) int32)(t0, v1)
 	return t3
 }
-func (m *Module) fn195(v0 int32) {
+func (m *Module) fn197(v0 int32) {
 	var v1 int32
 	var v2 int64
 	t0 := m.g0
@@ -27664,7 +27993,7 @@ func (m *Module) fn195(v0 int32) {
 	m.fn212(v1 + i32(4))
 	panic("unreachable")
 }
-func (m *Module) fn196(v0, v1, v2, v3, v4, v5 int32) int32 {
+func (m *Module) fn198(v0, v1, v2, v3, v4, v5 int32) int32 {
 	var v6, v7, v8, v9, v10, v11 int32
 	var v12 int64
 	mem := m.memory
@@ -27739,7 +28068,7 @@ l1:
 					t18 := int32(load32(mem, uint64(uint32(v0))+4))
 					t19 := v8
 					v9 = t18
-					t20 := m.fn197(t19, v9, v10, v2, v3)
+					t20 := m.fn199(t19, v9, v10, v2, v3)
 					mem = m.memory
 					if t20 != 0 {
 						goto l11
@@ -27792,7 +28121,7 @@ l1:
 				{
 					if uint32(v1&i32(0xffff)) >= uint32(v9&i32(0xffff)) {
 						v6 = i32(1)
-						t23 := m.fn197(v0, v7, v10, v2, v3)
+						t23 := m.fn199(v0, v7, v10, v2, v3)
 						mem = m.memory
 						if t23 != 0 {
 							goto l11
@@ -27838,7 +28167,7 @@ l1:
 		t31 := int32(load32(mem, uint64(uint32(v0))+4))
 		t32 := v1
 		v0 = t31
-		t33 := m.fn197(t32, v0, v10, v2, v3)
+		t33 := m.fn199(t32, v0, v10, v2, v3)
 		mem = m.memory
 		if t33 != 0 {
 			goto l11
@@ -27850,7 +28179,7 @@ l1:
 l11:
 	return v6
 }
-func (m *Module) fn197(v0, v1, v2, v3, v4 int32) int32 {
+func (m *Module) fn199(v0, v1, v2, v3, v4 int32) int32 {
 	{
 		if v2 == i32(1114112) {
 			goto l0
@@ -27870,7 +28199,7 @@ l0:
 	}
 	return i32(0)
 }
-func (m *Module) fn198(v0 int32) int32 {
+func (m *Module) fn200(v0 int32) int32 {
 	var v1, v2, v3, v4, v5 int32
 	v1 = i32(0)
 	p0 := i32(16)
@@ -27976,11 +28305,11 @@ l3:
 l2:
 	return v2 & i32(1)
 }
-func (m *Module) fn199(v0 int32) {
+func (m *Module) fn201(v0 int32) {
 	m.fn11(i32(129192), i32(43), v0)
 	panic("unreachable")
 }
-func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
+func (m *Module) fn202(v0, v1, v2, v3, v4 int32) {
 	var v5, v6 int32
 	var v7 int64
 	t0 := m.g0
@@ -27997,7 +28326,7 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 				v7 = int64(uint32(i32(4))) << 32
 				store64(mem, uint64(uint32(t5))+32, uint64(v7|int64(uint32(v5+i32(8)))))
 				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5))))
-				m.fn51(i32(33001), v5+i32(24), v4)
+				m.fn50(i32(33001), v5+i32(24), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -28006,7 +28335,7 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 				v7 = int64(uint32(i32(4))) << 32
 				store64(mem, uint64(uint32(t6))+32, uint64(v7|int64(uint32(v5+i32(8)))))
 				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5+i32(4)))))
-				m.fn51(i32(33062), v5+i32(24), v4)
+				m.fn50(i32(33062), v5+i32(24), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -28015,7 +28344,7 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 				v7 = int64(uint32(i32(4))) << 32
 				store64(mem, uint64(uint32(t7))+32, uint64(v7|int64(uint32(v5+i32(4)))))
 				store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5))))
-				m.fn51(i32(32886), v5+i32(24), v4)
+				m.fn50(i32(32886), v5+i32(24), v4)
 				mem = m.memory
 				panic("unreachable")
 			}
@@ -28136,11 +28465,11 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v5+i32(12)))))
 		store64(mem, uint64(uint32(v5))+32, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(20)))))
 		store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v5))))
-		m.fn51(i32(0x8899), v5+i32(24), v4)
+		m.fn50(i32(0x8899), v5+i32(24), v4)
 		mem = m.memory
 		panic("unreachable")
 	l8:
-		m.fn158(v0, v1, v6, v2, v4)
+		m.fn160(v0, v1, v6, v2, v4)
 		mem = m.memory
 		panic("unreachable")
 	l3:
@@ -28259,16 +28588,16 @@ func (m *Module) fn200(v0, v1, v2, v3, v4 int32) {
 		store64(mem, uint64(uint32(v5))+40, uint64(int64(uint32(i32(13)))<<32|int64(uint32(v5+i32(12)))))
 		store64(mem, uint64(uint32(v5))+32, uint64(int64(uint32(i32(14)))<<32|int64(uint32(v5+i32(20)))))
 		store64(mem, uint64(uint32(v5))+24, uint64(int64(uint32(i32(4)))<<32|int64(uint32(v5+i32(4)))))
-		m.fn51(i32(35051), v5+i32(24), v4)
+		m.fn50(i32(35051), v5+i32(24), v4)
 		mem = m.memory
 		panic("unreachable")
 	}
 l13:
-	m.fn199(v4)
+	m.fn201(v4)
 	mem = m.memory
 	panic("unreachable")
 l23:
-	m.fn158(v0, v1, v6, v3, v4)
+	m.fn160(v0, v1, v6, v3, v4)
 	mem = m.memory
 	panic("unreachable")
 l18:
@@ -28276,10 +28605,10 @@ l18:
 	v7 = int64(uint32(i32(4))) << 32
 	store64(mem, uint64(uint32(t24))+32, uint64(v7|int64(uint32(v5+i32(8)))))
 	store64(mem, uint64(uint32(v5))+24, uint64(v7|int64(uint32(v5+i32(4)))))
-	m.fn51(i32(33062), v5+i32(24), v4)
+	m.fn50(i32(33062), v5+i32(24), v4)
 	panic("unreachable")
 }
-func (m *Module) fn201(v0, v1 int32) int32 {
+func (m *Module) fn203(v0, v1 int32) int32 {
 	var v2, v3, v4 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -28305,7 +28634,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 						}
 					}
 					v4 = i32(1)
-					t5 := m.fn196(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+					t5 := m.fn198(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 					mem = m.memory
 					if t5 == 0 {
 						goto l2
@@ -28315,7 +28644,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 				if v3&i32(0x4000000) != 0 {
 					goto l1
 				}
-				t2 := m.fn44(v0, v1)
+				t2 := m.fn43(v0, v1)
 				mem = m.memory
 				if t2 == 0 {
 					goto l2
@@ -28338,7 +28667,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 				}
 			}
 			v4 = i32(1)
-			t8 := m.fn196(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+			t8 := m.fn198(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 			mem = m.memory
 			if t8 != 0 {
 				goto l3
@@ -28376,7 +28705,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 						goto l9
 					}
 				}
-				t17 := m.fn196(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+				t17 := m.fn198(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 				mem = m.memory
 				v4 = t17
 				goto l3
@@ -28384,7 +28713,7 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 			if v4&i32(0x4000000) != 0 {
 				goto l8
 			}
-			t14 := m.fn44(v3, v1)
+			t14 := m.fn43(v3, v1)
 			mem = m.memory
 			v4 = t14
 			goto l3
@@ -28403,14 +28732,14 @@ func (m *Module) fn201(v0, v1 int32) int32 {
 				goto l10
 			}
 		}
-		t20 := m.fn196(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
+		t20 := m.fn198(v1, i32(1), i32(131410), i32(2), v2+i32(8)+v3+i32(-1), i32(9)-v3)
 		v4 = t20
 	}
 l3:
 	m.g0 = v2 + i32(16)
 	return v4
 }
-func (m *Module) fn202(v0, v1 int32) int32 {
+func (m *Module) fn204(v0, v1 int32) int32 {
 	var v2, v3, v4, v5 int32
 	t0 := m.g0
 	v2 = t0 - i32(16)
@@ -28431,7 +28760,7 @@ func (m *Module) fn202(v0, v1 int32) int32 {
 			goto l0
 		}
 		t6 := int32(load32(mem, uint32(v0)))
-		m.fn177(v2, t6, i32(257))
+		m.fn179(v2, t6, i32(257))
 		mem = m.memory
 		{
 			t7 := int32(mem[uint64(uint32(v2))+13])
@@ -28466,342 +28795,13 @@ l0:
 	m.g0 = v2 + i32(16)
 	return v3
 }
-func (m *Module) fn203(v0, v1 int32) int32 {
-	t0 := m.fn43(v1, i32(131492), i32(24))
+func (m *Module) fn205(v0, v1 int32) int32 {
+	t0 := m.fn157(v1, i32(131492), i32(24))
 	return t0
 }
-func (m *Module) fn204(v0, v1 int32) int32 {
-	t0 := m.fn43(v1, i32(131460), i32(32))
+func (m *Module) fn206(v0, v1 int32) int32 {
+	t0 := m.fn157(v1, i32(131460), i32(32))
 	return t0
-}
-func (m *Module) fn205(v0, v1 int32) {
-	var v2, v3, v4, v5 int32
-	mem := m.memory
-	t0 := int32(load32(mem, uint64(uint32(v0))+12))
-	v2 = t0
-	{
-		{
-			if uint32(v1) < uint32(i32(256)) {
-				t19 := int32(load32(mem, uint64(uint32(v0))+8))
-				t20 := v2
-				v4 = t19
-				if t20 == v4 {
-					t21 := int32(load32(mem, uint64(uint32(i32(0)))+132684))
-					store32(mem, uint64(uint32(i32(0)))+132684, uint32(t21&i32_rotl(i32(-2), int32(uint32(v1)>>3))))
-					return
-				}
-				store32(mem, uint64(uint32(v4))+12, uint32(v2))
-				store32(mem, uint64(uint32(v2))+8, uint32(v4))
-				return
-			}
-			t1 := int32(load32(mem, uint64(uint32(v0))+24))
-			v3 = t1
-			{
-				{
-					if v2 != v0 {
-						t6 := int32(load32(mem, uint64(uint32(v0))+8))
-						v1 = t6
-						store32(mem, uint64(uint32(v1))+12, uint32(v2))
-						store32(mem, uint64(uint32(v2))+8, uint32(v1))
-						goto l3
-					}
-					t2 := int32(load32(mem, uint64(uint32(v0))+20))
-					t3 := v0
-					v2 = t2
-					p4 := i32(16)
-					if v2 != 0 {
-						p4 = i32(20)
-					}
-					t5 := int32(load32(mem, uint32(t3+p4)))
-					v1 = t5
-					if v1 != 0 {
-						goto l2
-					}
-					v2 = i32(0)
-					goto l3
-				}
-			l2:
-				p7 := v0 + i32(16)
-				if v2 != 0 {
-					p7 = v0 + i32(20)
-				}
-				v4 = p7
-			l4:
-				{
-					v5 = v4
-					v2 = v1
-					t8 := int32(load32(mem, uint64(uint32(v2))+20))
-					t9 := v2 + i32(20)
-					t10 := v2 + i32(16)
-					v1 = t8
-					p11 := t10
-					if v1 != 0 {
-						p11 = t9
-					}
-					v4 = p11
-					t13 := v2
-					p12 := i32(16)
-					if v1 != 0 {
-						p12 = i32(20)
-					}
-					t14 := int32(load32(mem, uint32(t13+p12)))
-					v1 = t14
-					if v1 != 0 {
-						goto l4
-					}
-				}
-				store32(mem, uint32(v5), uint32(i32(0)))
-			}
-		l3:
-			if v3 == 0 {
-				return
-			}
-			{
-				t15 := int32(load32(mem, uint64(uint32(v0))+28))
-				t16 := v0
-				v1 = t15<<2 + i32(132276)
-				t17 := int32(load32(mem, uint32(v1)))
-				if t16 == t17 {
-					store32(mem, uint32(v1), uint32(v2))
-					if v2 == 0 {
-						goto l9
-					}
-					goto l8
-				}
-				t18 := int32(load32(mem, uint64(uint32(v3))+16))
-				if t18 == v0 {
-					store32(mem, uint64(uint32(v3))+16, uint32(v2))
-					if v2 != 0 {
-						goto l8
-					}
-					return
-				}
-				store32(mem, uint64(uint32(v3))+20, uint32(v2))
-				if v2 != 0 {
-					goto l8
-				}
-				return
-			}
-		}
-	l8:
-		store32(mem, uint64(uint32(v2))+24, uint32(v3))
-		{
-			t22 := int32(load32(mem, uint64(uint32(v0))+16))
-			v1 = t22
-			if v1 == 0 {
-				goto l11
-			}
-			store32(mem, uint64(uint32(v2))+16, uint32(v1))
-			store32(mem, uint64(uint32(v1))+24, uint32(v2))
-		}
-	l11:
-		t23 := int32(load32(mem, uint64(uint32(v0))+20))
-		v1 = t23
-		if v1 == 0 {
-			return
-		}
-		store32(mem, uint64(uint32(v2))+20, uint32(v1))
-		store32(mem, uint64(uint32(v1))+24, uint32(v2))
-		return
-	}
-	return
-l9:
-	t24 := int32(load32(mem, uint64(uint32(i32(0)))+132688))
-	t25 := int32(load32(mem, uint64(uint32(v0))+28))
-	store32(mem, uint64(uint32(i32(0)))+132688, uint32(t24&i32_rotl(i32(-2), t25)))
-}
-func (m *Module) fn206(v0, v1 int32) {
-	var v2, v3, v4, v5 int32
-	v2 = v0 + v1
-	mem := m.memory
-	{
-		t0 := int32(load32(mem, uint64(uint32(v0))+4))
-		v3 = t0
-		if v3&i32(1) != 0 {
-			goto l0
-		}
-		if v3&i32(2) == 0 {
-			return
-		}
-		t1 := int32(load32(mem, uint32(v0)))
-		v3 = t1
-		v1 = v3 + v1
-		{
-			v0 = v0 - v3
-			t2 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
-			if v0 != t2 {
-				goto l2
-			}
-			t3 := int32(load32(mem, uint64(uint32(v2))+4))
-			if t3&i32(3) != i32(3) {
-				goto l0
-			}
-			store32(mem, uint64(uint32(i32(0)))+132692, uint32(v1))
-			t4 := int32(load32(mem, uint64(uint32(v2))+4))
-			store32(mem, uint64(uint32(v2))+4, uint32(t4&i32(-2)))
-			store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-			store32(mem, uint32(v2), uint32(v1))
-			return
-		}
-	l2:
-		m.fn205(v0, v3)
-		mem = m.memory
-	}
-l0:
-	{
-		{
-			t5 := int32(load32(mem, uint64(uint32(v2))+4))
-			v3 = t5
-			if v3&i32(2) != 0 {
-				goto l3
-			}
-			t6 := int32(load32(mem, uint64(uint32(i32(0)))+132704))
-			if v2 == t6 {
-				store32(mem, uint64(uint32(i32(0)))+132704, uint32(v0))
-				t14 := int32(load32(mem, uint64(uint32(i32(0)))+132696))
-				v1 = t14 + v1
-				store32(mem, uint64(uint32(i32(0)))+132696, uint32(v1))
-				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-				t15 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
-				if v0 != t15 {
-					return
-				}
-				store32(mem, uint64(uint32(i32(0)))+132692, uint32(i32(0)))
-				store32(mem, uint64(uint32(i32(0)))+132700, uint32(i32(0)))
-				return
-			}
-			t7 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
-			if v2 == t7 {
-				store32(mem, uint64(uint32(i32(0)))+132700, uint32(v0))
-				t16 := int32(load32(mem, uint64(uint32(i32(0)))+132692))
-				v1 = t16 + v1
-				store32(mem, uint64(uint32(i32(0)))+132692, uint32(v1))
-				store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-				store32(mem, uint32(v0+v1), uint32(v1))
-				return
-			}
-			t8 := v2
-			v3 = v3 & i32(-8)
-			m.fn205(t8, v3)
-			mem = m.memory
-			t9 := v0
-			v1 = v3 + v1
-			store32(mem, uint64(uint32(t9))+4, uint32(v1|i32(1)))
-			store32(mem, uint32(v0+v1), uint32(v1))
-			t10 := int32(load32(mem, uint64(uint32(i32(0)))+132700))
-			if v0 != t10 {
-				goto l6
-			}
-			store32(mem, uint64(uint32(i32(0)))+132692, uint32(v1))
-			return
-		}
-	l3:
-		store32(mem, uint64(uint32(v2))+4, uint32(v3&i32(-2)))
-		store32(mem, uint64(uint32(v0))+4, uint32(v1|i32(1)))
-		store32(mem, uint32(v0+v1), uint32(v1))
-	l6:
-		if uint32(v1) < uint32(i32(256)) {
-			{
-				{
-					t11 := int32(load32(mem, uint64(uint32(i32(0)))+132684))
-					v2 = t11
-					t12 := v2
-					v3 = i32_shl(i32(1), int32(uint32(v1)>>3))
-					if t12&v3 != 0 {
-						goto l10
-					}
-					store32(mem, uint64(uint32(i32(0)))+132684, uint32(v2|v3))
-					v1 = v1&i32(248) + i32(132420)
-					v2 = v1
-					goto l11
-				}
-			l10:
-				v1 = v1 & i32(248)
-				v2 = v1 + i32(132420)
-				t13 := int32(load32(mem, uint32(v1+i32(132428))))
-				v1 = t13
-			}
-		l11:
-			store32(mem, uint64(uint32(v2))+8, uint32(v0))
-			store32(mem, uint64(uint32(v1))+12, uint32(v0))
-			store32(mem, uint64(uint32(v0))+12, uint32(v2))
-			store32(mem, uint64(uint32(v0))+8, uint32(v1))
-			return
-		}
-		v2 = i32(31)
-		if uint32(v1) < uint32(i32(0x1000000)) {
-			goto l8
-		}
-		goto l9
-	l8:
-		t17 := v1
-		v2 = int32(bits.LeadingZeros32(uint32(int32(uint32(v1) >> 8))))
-		v2 = i32_shr_u(t17, i32(38)-v2)&i32(1) | v2<<1 ^ i32(62)
-	}
-l9:
-	store64(mem, uint64(uint32(v0))+16, uint64(i64(0)))
-	store32(mem, uint64(uint32(v0))+28, uint32(v2))
-	v3 = v2<<2 + i32(132276)
-	{
-		t18 := int32(load32(mem, uint64(uint32(i32(0)))+132688))
-		v4 = i32_shl(i32(1), v2)
-		if t18&v4 != 0 {
-			{
-				{
-					t20 := int32(load32(mem, uint32(v3)))
-					v4 = t20
-					t21 := int32(load32(mem, uint64(uint32(v4))+4))
-					if t21&i32(-8) != v1 {
-						goto l13
-					}
-					v2 = v4
-					goto l14
-				}
-			l13:
-				t23 := v1
-				p22 := i32(25) - int32(uint32(v2)>>1)
-				if v2 == i32(31) {
-					p22 = i32(0)
-				}
-				v3 = i32_shl(t23, p22)
-			l16:
-				{
-					v5 = v4 + int32(uint32(v3)>>29)&i32(4)
-					t24 := int32(load32(mem, uint64(uint32(v5))+16))
-					v2 = t24
-					if v2 == 0 {
-						store32(mem, uint32(v5+i32(16)), uint32(v0))
-						store32(mem, uint64(uint32(v0))+24, uint32(v4))
-						store32(mem, uint64(uint32(v0))+12, uint32(v0))
-						store32(mem, uint64(uint32(v0))+8, uint32(v0))
-						return
-					}
-					v3 = v3 << 1
-					v4 = v2
-					t25 := int32(load32(mem, uint64(uint32(v2))+4))
-					if t25&i32(-8) != v1 {
-						goto l16
-					}
-				}
-			}
-		l14:
-			t26 := int32(load32(mem, uint64(uint32(v2))+8))
-			v1 = t26
-			store32(mem, uint64(uint32(v1))+12, uint32(v0))
-			store32(mem, uint64(uint32(v2))+8, uint32(v0))
-			store32(mem, uint64(uint32(v0))+24, uint32(i32(0)))
-			store32(mem, uint64(uint32(v0))+12, uint32(v2))
-			store32(mem, uint64(uint32(v0))+8, uint32(v1))
-			return
-		}
-		store32(mem, uint32(v3), uint32(v0))
-		store32(mem, uint64(uint32(v0))+24, uint32(v3))
-		store32(mem, uint64(uint32(v0))+12, uint32(v0))
-		store32(mem, uint64(uint32(v0))+8, uint32(v0))
-		t19 := int32(load32(mem, uint64(uint32(i32(0)))+132688))
-		store32(mem, uint64(uint32(i32(0)))+132688, uint32(t19|v4))
-		return
-	}
 }
 func (m *Module) fn207(v0, v1, v2, v3 int32) {
 	var v4, v5 int32
@@ -28835,14 +28835,14 @@ func (m *Module) fn207(v0, v1, v2, v3 int32) {
 		if v1 >= v5 {
 			goto l2
 		}
-		m.fn48(i32(131756), i32(28), i32(131784))
+		m.fn47(i32(131756), i32(28), i32(131784))
 		mem = m.memory
 		panic("unreachable")
 	}
 l2:
 	store32(mem, uint64(uint32(i32(0)))+132268, uint32(v1+i32(-1)))
 	if v1 <= i32(0) {
-		m.fn51(i32(131832), i32(77), i32(131872))
+		m.fn50(i32(131832), i32(77), i32(131872))
 		panic("unreachable")
 	}
 	mem[uint64(uint32(i32(0)))+132264] = byte(i32(0))
@@ -28957,7 +28957,7 @@ func (m *Module) fn215(v0, v1 int32) int32 {
 			v0 = t10
 			t11 := int32(load32(mem, uint32(v0)))
 			t12 := int32(load32(mem, uint64(uint32(v0))+4))
-			t13 := m.fn45(t7, t8, t11, t12)
+			t13 := m.fn44(t7, t8, t11, t12)
 			return t13
 		}
 		t1 := int32(load32(mem, uint32(v1)))
@@ -28991,7 +28991,7 @@ func (m *Module) fn216(v0, v1 int32) {
 		v3 = t3
 		t5 := int32(load32(mem, uint32(v3)))
 		t6 := int32(load32(mem, uint64(uint32(v3))+4))
-		_ = m.fn45(t4, i32(131516), t5, t6)
+		_ = m.fn44(t4, i32(131516), t5, t6)
 		mem = m.memory
 		t8 := int32(load32(mem, uint64(uint32(v2))+44))
 		t9 := v2
@@ -29014,13 +29014,13 @@ l0:
 	store32(mem, uint64(uint32(v2))+16, uint32(v3))
 	store64(mem, uint64(uint32(v2))+8, uint64(v4))
 	{
-		t14 := m.fn49(i32(12))
+		t14 := m.fn48(i32(12))
 		mem = m.memory
 		v1 = t14
 		if v1 != 0 {
 			goto l1
 		}
-		m.fn75(i32(4), i32(12))
+		m.fn76(i32(4), i32(12))
 		mem = m.memory
 		panic("unreachable")
 	}
@@ -29054,7 +29054,7 @@ func (m *Module) fn217(v0, v1 int32) {
 		v3 = t3
 		t5 := int32(load32(mem, uint32(v3)))
 		t6 := int32(load32(mem, uint64(uint32(v3))+4))
-		_ = m.fn45(t4, i32(131516), t5, t6)
+		_ = m.fn44(t4, i32(131516), t5, t6)
 		mem = m.memory
 		t8 := int32(load32(mem, uint64(uint32(v2))+28))
 		t9 := v2
@@ -29144,7 +29144,7 @@ l0:
 			goto l3
 		}
 	l2:
-		t1 := m.fn49(v3)
+		t1 := m.fn48(v3)
 		mem = m.memory
 		v4 = t1
 	}
@@ -29274,7 +29274,7 @@ l6:
 	return i32(0)
 }
 func (m *Module) fn223(v0, v1, v2 int32) int32 {
-	t0 := m.fn45(v0, i32(131516), v1, v2)
+	t0 := m.fn44(v0, i32(131516), v1, v2)
 	return t0
 }
 func (m *Module) fn224(v0, v1 int32) int32 {
@@ -29295,13 +29295,13 @@ func (m *Module) fn225(v0, v1 int32) {
 	t1 := int32(load32(mem, uint32(v1)))
 	v3 = t1
 	{
-		t2 := m.fn49(i32(8))
+		t2 := m.fn48(i32(8))
 		mem = m.memory
 		v1 = t2
 		if v1 != 0 {
 			goto l0
 		}
-		m.fn75(i32(4), i32(8))
+		m.fn76(i32(4), i32(8))
 		mem = m.memory
 		panic("unreachable")
 	}
