@@ -12,6 +12,8 @@ use copartition_analysis::records::{Batch, RecordSource};
 use copartition_analysis::{KeyDisplay, RecordCounter, SimulatedAssigner, SpreadCounter};
 use copartition_input::{InputFormat, ReadOptions, open};
 
+use crate::error_vectors::refused_null_key;
+
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 /// A reader that returns its data in pieces, like a pipe.
@@ -239,7 +241,7 @@ fn an_error_names_its_line_in_early_and_late_batches() -> TestResult {
     let mut case_count = 0;
     for bad_line in [1, 2, 100_000, 150_000] {
         for (resolved, bad_key, options, reason) in [
-            (refuses_null_keys, "NULL", with_null_token(), "refuses a record without a key"),
+            (refuses_null_keys, "NULL", with_null_token(), refused_null_key()?.as_str()),
             (java, "xy", hex_options.clone(), "key must be an even number of hexadecimal digits"),
         ] {
             // The last 10,000 lines are invalid too, but only the first error must be reported.
@@ -294,10 +296,7 @@ fn a_refused_record_is_reported_before_a_later_read_error() -> TestResult {
         Ok(result.err().map(|error| error.to_string()).unwrap_or_default())
     };
 
-    assert_eq!(
-        first_error("pykafka:hashing")?,
-        "in:40002: pykafka:hashing refuses a record without a key"
-    );
+    assert_eq!(first_error("pykafka:hashing")?, format!("in:40002: {}", refused_null_key()?));
 
     // Java accepts the null key, so the malformed row is the first error.
     let message = first_error("java")?;

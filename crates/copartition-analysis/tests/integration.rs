@@ -7,6 +7,7 @@ mod check_config;
 mod choose_key;
 mod compare;
 mod documents;
+mod error_vectors;
 mod explain;
 mod find;
 mod forms;

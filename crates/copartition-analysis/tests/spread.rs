@@ -14,6 +14,8 @@ use copartition_analysis::limits::MAX_COUNTED_PARTITIONS;
 use copartition_analysis::{KeyDisplay, SimulatedAssigner, Spread, SpreadCounter};
 use copartition_input::{InputFormat, ReadOptions, open};
 
+use crate::error_vectors::refused_null_key;
+
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 /// The path of an example CSV with the columns `origin,destination,count`.
@@ -199,7 +201,7 @@ fn a_record_that_the_client_refuses_is_an_error_unless_its_partition_is_explicit
     );
     assert_eq!(
         refused.err().map(|error| error.to_string()),
-        Some("in:3: pykafka:hashing refuses a record without a key".into())
+        Some(format!("in:3: {}", refused_null_key()?))
     );
     Ok(())
 }

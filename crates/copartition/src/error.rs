@@ -339,8 +339,7 @@ impl Error {
     /// let (keys, n) = ([Some(&b"a"[..]), None], PartitionCount::try_from(3)?);
     /// let kaffe = Partitioner::named("kaffe")?;
     /// let refused = kaffe.place_batch(&Keys::slices(&keys), n, &mut [0; 2]).unwrap_err();
-    /// let text = "kaffe refuses a record without a key, key 101 of the batch";
-    /// assert_eq!(refused.behind(100).to_string(), text);
+    /// assert!(refused.behind(100).to_string().ends_with(", key 101 of the batch"));
     /// # Ok::<(), copartition::Error>(())
     /// ```
     #[cold]

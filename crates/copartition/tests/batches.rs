@@ -269,8 +269,9 @@ fn the_error_names_the_index_of_the_first_refused_key() {
     let pykafka = Partitioner::named("pykafka:hashing").unwrap();
     let error =
         pykafka.place_batch(&Keys::slices(&keys), partition_count(3), &mut [0; 4]).unwrap_err();
-    let message = "pykafka:hashing refuses a record without a key, key 1 of the batch";
-    assert_eq!(error.to_string(), message);
+    let single = pykafka.partition(None, partition_count(3)).unwrap_err();
+    assert_eq!(error.id(), ErrorId::Refused);
+    assert_eq!(error.to_string(), format!("{single}, key 1 of the batch"));
 }
 
 /// Returns pseudo-random keys of up to `max_length` bytes. Some are null, and some are empty.

@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 
 use copartition::{
     CLIENTS, DropIn, Error, ErrorId, Known, PARTITIONERS, PartitionCount, Partitioner, Placement,
-    Rule, Usage, client_rows, group_partition, hash,
+    Rule, client_rows, group_partition, hash,
 };
 use serde_json::{Map, Value};
 
@@ -121,7 +121,6 @@ fn every_rule_that_a_client_uses_is_covered_by_vectors() {
         .collect();
     let violations: Vec<String> = CLIENTS
         .iter()
-        .filter(|row| row.usage != Usage::Port)
         .filter_map(|row| Some((row, row.partitioner().and_then(rule)?)))
         .filter(|(_, rule)| !proven.contains(rule))
         .map(|(row, rule)| {

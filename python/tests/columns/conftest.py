@@ -1,6 +1,7 @@
 """Columns of keys, and where the real clients put them, from tests/vectors/."""
 
 import json
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -73,3 +74,11 @@ def java(columns: list[Column]) -> Column:
     [column] = [it for it in columns if (it.client, it.partitions) == ("java", 12)]
     assert len(column.keys) >= 100
     return column
+
+
+@pytest.fixture(scope="session")
+def refused_null_key() -> str:
+    """A pattern for the message with which `pykafka:hashing` refuses a null key."""
+    rows = json.loads((VECTORS / "errors.json").read_bytes())["rows"]
+    [text] = [row["text"] for row in rows if row["id"] == "refused" and row["key"] is None]
+    return re.escape(str(text))

@@ -205,7 +205,7 @@ impl Partitioner {
     /// assert_eq!(Partitioner::named("java")?.partition(Some(b"kafka"), n)?, Some(4));
     /// assert_eq!(Partitioner::named("java")?.partition(None, n)?, None);
     /// let error = Partitioner::named("pykafka:hashing")?.partition(None, n).unwrap_err();
-    /// assert_eq!(error.to_string(), "pykafka:hashing refuses a record without a key");
+    /// assert_eq!(error.id(), copartition::ErrorId::Refused);
     /// # Ok::<(), copartition::Error>(())
     /// ```
     #[inline]

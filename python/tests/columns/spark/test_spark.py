@@ -120,7 +120,6 @@ def test_numbers_are_keys_in_the_format_that_is_said(session: SparkSession) -> N
         ([None], "string", "java", "java assigns no partition to a record without a key"),
         ([""], "string", "librdkafka", "assigns no partition to an empty key"),
         (["a"], "string", "kafka-go:round_robin", "assigns no partition to any key"),
-        ([None], "string", "kaffe", "kaffe refuses a record without a key"),
         ([42], "int", "java", "keys must be text or bytes"),
     ],
 )
@@ -130,6 +129,12 @@ def test_a_row_that_has_no_place_is_an_error_of_spark(
     frame = session.createDataFrame([(key,) for key in keys], f"key {type}")
     with pytest.raises(PythonException, match=text):
         spark.repartition(frame, "key", 6, partitioner).collect()
+
+
+def test_a_refused_key_is_an_error_of_spark(session: SparkSession, refused_null_key: str) -> None:
+    frame = session.createDataFrame([(None,)], "key string")
+    with pytest.raises(PythonException, match=refused_null_key):
+        spark.repartition(frame, "key", 6, "pykafka:hashing").collect()
 
 
 def test_invalid_arguments_besides_the_keys_are_errors_at_once(session: SparkSession) -> None:

@@ -190,7 +190,6 @@ def test_numbers_are_keys_in_the_format_that_is_said(con: duckdb.DuckDBPyConnect
         ("kafka_partition('a', 0)", "partition count must be an integer from 1 to 2147483647"),
         ("kafka_partition('a', 1.5)", "partition count must be an integer from 1 to"),
         ("kafka_partition('a', 6, 'jav')", "unknown partitioner"),
-        ("kafka_partition(NULL, 6, 'kaffe')", "kaffe refuses a record without a key"),
         ("kafka_partition('a')", "missing 1 required positional argument: 'n'"),
     ],
 )
@@ -199,6 +198,13 @@ def test_invalid_keys_are_errors_of_duckdb(
 ) -> None:
     with pytest.raises(duckdb.InvalidInputException, match=text):
         con.sql(f"SELECT {call}").fetchall()
+
+
+def test_a_refused_key_is_an_error_of_duckdb(
+    con: duckdb.DuckDBPyConnection, refused_null_key: str
+) -> None:
+    with pytest.raises(duckdb.InvalidInputException, match=refused_null_key):
+        con.sql("SELECT kafka_partition(NULL, 6, 'pykafka:hashing')").fetchall()
 
 
 def test_registering_once_more_replaces(con: duckdb.DuckDBPyConnection) -> None:

@@ -140,10 +140,13 @@ def test_numbers_are_keys_in_the_format_that_is_said() -> None:
     assert hashed.to_list() == [copartition.murmur2(copartition.key.long(42))]
 
 
+def test_a_refused_key_is_an_error_of_polars(refused_null_key: str) -> None:
+    test_invalid_keys_are_errors_of_polars(["a", None], "pykafka:hashing", refused_null_key)
+
+
 @pytest.mark.parametrize(
     ("keys", "partitioner", "text"),
     [
-        (["a", None], "kaffe", "kaffe refuses a record without a key"),
         ([1, 2], "java", "keys must be "),
         ([1.5], "java", "keys must be "),
         ([["a"]], "java", "keys must be "),

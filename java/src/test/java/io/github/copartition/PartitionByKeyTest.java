@@ -44,7 +44,9 @@ final class PartitionByKeyTest {
         Exception refused =
                 assertThrows(
                         DataException.class, () -> apply("pykafka:hashing", 6, record(null, 0)));
-        assertEquals("pykafka:hashing refuses a record without a key", refused.getMessage());
+        CopartitionException cause = (CopartitionException) refused.getCause();
+        assertEquals("refused", cause.code());
+        assertEquals(cause.getMessage(), refused.getMessage());
     }
 
     @Test
