@@ -1,0 +1,64 @@
+# One pull request per ecosystem and month. Run `cargo xtask generate` on it before you merge.
+#
+# Kafka clients are left alone: tests/clients.toml pins the releases whose results are recorded, and
+# the Go adapters require the oldest ones that they support.
+version: 2
+updates:
+  - package-ecosystem: cargo
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      cargo:
+        patterns: ["*"]
+        # A release of rdkafka gets its own pull request, as a notice. Do not merge it: add a feature
+        # to copartition-rdkafka, so that projects on the older releases still build.
+        exclude-patterns: [rdkafka]
+    ignore:
+      - dependency-name: rdkafka
+        versions: ["< 0.41"]
+      # This must match the prebuilt librdkafka that the tests link.
+      - dependency-name: rdkafka-sys
+
+  - package-ecosystem: npm
+    directories: [/node, /crates/xtask/tools/npm/lint, /crates/xtask/tools/npm/bundlers]
+    schedule:
+      interval: monthly
+    groups:
+      npm:
+        patterns: ["*"]
+    ignore:
+      - dependency-name: "*kafka*"
+      # These types describe the oldest supported Node.js.
+      - dependency-name: "@types/node"
+        update-types: ["version-update:semver-major"]
+
+  # Also compile constraints.txt again, as crates/xtask/tools/README.md describes.
+  - package-ecosystem: pip
+    directory: /python
+    schedule:
+      interval: monthly
+    versioning-strategy: increase-if-necessary
+    groups:
+      pip:
+        patterns: ["*"]
+    ignore:
+      - dependency-name: "*kafka*"
+
+  - package-ecosystem: maven
+    directory: /java
+    schedule:
+      interval: monthly
+    groups:
+      maven:
+        patterns: ["*"]
+    ignore:
+      - dependency-name: "org.apache.kafka:*"
+
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly
+    groups:
+      actions:
+        patterns: ["*"]
