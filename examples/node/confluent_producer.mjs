@@ -6,7 +6,7 @@ import { setPartitioner } from 'copartition/confluent'
 
 const [bootstrap, topic] = process.argv.slice(2)
 const kafka = new confluent.KafkaJS.Kafka({ 'bootstrap.servers': bootstrap, log_level: 3 })
-const producer = setPartitioner(kafka.producer(), 'java')
+const producer = setPartitioner(kafka.producer(), { topics: { [topic]: 'java' } })
 
 await producer.connect()
 for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {

@@ -68,10 +68,17 @@ function interceptMethod(object, name, interceptor) {
   if (typeof object[name] !== 'function') return
 
   const ownMethod = Object.hasOwn(object, name) ? object[name] : undefined
-  /** @param {unknown[]} args */
-  const callOriginal = (...args) =>
-    (ownMethod ?? Object.getPrototypeOf(object)[name]).apply(object, args)
-  defineMethod(object, name, (...args) => interceptor(callOriginal, ...args))
+  /**
+   * The original gets the caller's `this`, because `object` may be a proxy without private fields.
+   *
+   * @this {unknown}
+   * @param {unknown[]} args
+   */
+  function intercepted(...args) {
+    const original = ownMethod ?? Object.getPrototypeOf(object)[name]
+    return interceptor(original.bind(this), ...args)
+  }
+  defineMethod(object, name, intercepted)
 }
 
 /**

@@ -116,6 +116,13 @@ test('the partitioner survives a failed attempt to connect', async () => {
   assert.equal(await during.send(RECORD), 5)
 })
 
+test('a proxy that binds each method to the producer works', async () => {
+  const get = (target, name) => target[name]?.bind?.(target) ?? target[name]
+  const producer = confluent.setPartitioner(new Proxy(new KafkaJSProducer(), { get }), 'java')
+  await producer.connect()
+  assert.equal(await producer.send(RECORD), 5)
+})
+
 test('an earlier decorator can add the key that unassigned requires', async () => {
   const producer = new KafkaJSProducer()
   const send = producer.send.bind(producer)

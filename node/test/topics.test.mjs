@@ -184,7 +184,7 @@ test('only the wrappers take topics without a name, and only as their last argum
 })
 
 for (const name of FUNCTION_NAMES) {
-  test(`${name}: a first name beside topics warns once if it contradicts the configuration`, async (t) => {
+  test(`${name}: a default partitioner beside topics warns once if it contradicts the configuration`, async (t) => {
     const { mock } = t.mock.method(process, 'emitWarning', () => {})
     const config = { partitioner: 'murmur2_random' }
     const topics = { orders: 'sarama' }
