@@ -180,7 +180,7 @@ static inline cop_status cop_rdkafka_open_topic_(rd_kafka_t *producer, const cha
     rd_kafka_topic_conf_set_partitioner_cb(conf, callback.function);
     rd_kafka_topic_conf_set_opaque(conf, marker);
 
-    /* This call frees `conf`, also if it fails. */
+    /* This call frees `conf`, even if it fails. */
     handle = rd_kafka_topic_new(producer, topic, conf);
     if (handle == NULL) {
         reason = rd_kafka_err2str(rd_kafka_last_error());

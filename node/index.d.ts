@@ -126,7 +126,7 @@ export class Partitioner {
   /** Returns the partitioner and the count as text. */
   toString(): string
 
-  /** The partitioner's full name, also if it was found by an alias. */
+  /** The partitioner's full name, even if it was found by an alias. */
   readonly name: string
   /** The partition count. */
   readonly partitions: number

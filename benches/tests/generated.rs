@@ -35,12 +35,14 @@ const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
         ["single", "Buffer", "Partitioner#partition", "plain JavaScript", "36"]),
     ("one key in C", "librdkafka's partitioner",
         ["single", "murmur2", "cop_partition", "librdkafka", "36"]),
+    ("a list of keys in Python", "murmurhash2 in a loop",
+        ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
+    ("a whole producer: confluent-kafka", "its built-in partitioner",
+        ["hooks", "confluent-kafka", "drop-in", "built-in", "36"]),
     ("one key in Java", "`Utils.murmur2` of kafka-clients",
         ["embedded", "one key", "Partitioner, murmur2", "Utils.murmur2", "1"]),
     ("one key in Go", "Sarama's murmur2 partitioner",
         ["embedded", "murmur2", "copsarama", "Sarama", "1"]),
-    ("a list of keys in Python", "murmurhash2 in a loop",
-        ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
     ("packed Buffers in Node.js", "a murmur2 in plain JavaScript, in a loop",
         ["columns", "Buffer", "partitionBatch(packed)", "plain JavaScript", "36"]),
     ("a column of keys in Rust, with AVX2", "a plain loop",
@@ -49,8 +51,6 @@ const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
         ["hooks", "kafka-python 3", "drop-in", "built-in", "36"]),
     ("a whole producer: kafkajs, 1,000 records per send", "its built-in partitioner",
         ["hooks", "kafkajs, 1,000 records per send", "drop-in", "built-in", "36"]),
-    ("a whole producer: confluent-kafka", "its built-in partitioner",
-        ["hooks", "confluent-kafka", "drop-in", "built-in", "36"]),
     ("a whole producer: kafkajs, 1 record per send", "its built-in partitioner",
         ["hooks", "kafkajs, 1 record per send", "drop-in", "built-in", "36"]),
     ("a whole producer: librdkafka", "its built-in partitioner",
@@ -65,9 +65,9 @@ const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
         ["files", "identify", "identify", "kafka-python", "all distinct, 36 bytes"]),
 ];
 
-/// The number of rows of [`SUMMARY`] that the README shows. They cover a single key in each
-/// language, batches and whole producers.
-const README_ROWS: usize = 12;
+/// The number of rows of [`SUMMARY`] that the README shows. They cover a single key in Python,
+/// Node.js and C, a batch and a whole producer.
+const README_ROWS: usize = 6;
 
 /// An SVG chart of the ratios in `run` for the workload `keys` and the baseline `against`.
 struct Chart {
@@ -159,17 +159,18 @@ fn format_summary(rows: usize) -> Result<String> {
     for (task, baseline, [run, keys, call, against, size]) in SUMMARY.into_iter().take(rows) {
         let run = read_recorded_run(run)?;
         let not_recorded = || format!("not recorded: {task}");
-        let (host, (row, [median, p10, p90])) = run
+        let (host, (_, [_, p10, p90])) = run
             .hosts
             .iter()
             .find_map(|host| Some((host, host.find_ratios(keys, call, against, size)?)))
             .ok_or_else(not_recorded)?;
         let time =
-            |call| host.nanoseconds(keys, call, size).map(format_time).ok_or_else(not_recorded);
+            |call| host.nanoseconds(keys, call, size).map(round_time).ok_or_else(not_recorded);
         let (theirs, ours) = (time(against)?, time(call)?);
 
-        // A row records either a speedup or a ratio of times. The table shows only speedups.
-        let speedup = if row.bar.is_speedup { median } else { 1.0 / median };
+        // Readers divide the printed times, and the median of the rounds' ratios can differ from that.
+        let speedup = theirs / ours;
+        let (theirs, ours) = (format_time(theirs), format_time(ours));
         let decimals = match speedup {
             ..1.0 => 2,
             ..10.0 => 1,
@@ -183,10 +184,20 @@ fn format_summary(rows: usize) -> Result<String> {
     Ok(table + "\n")
 }
 
+/// Rounds to the three significant digits that [`format_time`] prints.
+fn round_time(nanoseconds: f64) -> f64 {
+    let step = 10_f64.powf(nanoseconds.log10().floor() - 2.0);
+    (nanoseconds / step).round() * step
+}
+
 fn format_time(nanoseconds: f64) -> String {
     let (time, unit) =
         if nanoseconds < 1000.0 { (nanoseconds, "ns") } else { (nanoseconds / 1000.0, "µs") };
-    let decimals = usize::from(time < 10.0);
+    let decimals = match time {
+        ..10.0 => 2,
+        ..100.0 => 1,
+        _ => 0,
+    };
     format!("{time:.decimals$} {unit}")
 }
 

@@ -115,9 +115,11 @@ def test_links_lead_to_a_file_and_a_heading(page: str) -> None:
 def test_every_page_is_tested() -> None:
     assert len(RUN_ALONE) >= 100
     assert sum(len(links(page)) for page in PAGES) >= 100
-    # Two pages have generated tables, and the release procedure cannot run in a test.
+    # The index has only links, two pages have generated tables, and a release cannot run in a test.
     run = {block.page for block in BLOCKS if block.fence not in SHOWN_ONLY}
-    assert PAGES.keys() - run == {"docs/benchmarks.md", "docs/platforms.md", "docs/releasing.md"}
+    assert PAGES.keys() - run == {
+        f"docs/{name}.md" for name in ("README", "benchmarks", "platforms", "releasing")
+    }
 
 
 def test_the_pages_of_python_and_node_list_every_public_name() -> None:

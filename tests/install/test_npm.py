@@ -24,7 +24,7 @@ def test_the_documented_commands_and_then_npm_ci(
 ):
     use_npm(user, major)
     [commands] = re.findall(pattern, (ROOT / page).read_text("utf-8"), re.M)
-    commands = commands.replace("CHECKOUT", shlex.quote(str(repository)))
+    commands = commands.replace("../copartition", shlex.quote(str(repository)))
     user.run("sh", "-ec", commands.replace("URL#COMMIT", repository.as_uri()))
     places_the_keys(user)
     user.run("npm", "ci")

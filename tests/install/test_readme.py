@@ -14,9 +14,13 @@ from user import KEYS, PARTITIONS, ROOT, TOOLS
 
 
 def run_as_shown(user, repository, start):
-    """Runs the line of the README that starts with these words."""
-    [line] = re.findall(rf"^{re.escape(start)}.*", (ROOT / "README.md").read_text("utf-8"), re.M)
-    user.run("sh", "-c", line.replace("CHECKOUT", shlex.quote(str(repository))))
+    """Runs the README's command that starts with these words, in the clone or in the project."""
+    [line] = re.findall(rf"{re.escape(start)}[^`\n]*", (ROOT / "README.md").read_text("utf-8"))
+    clone = shlex.quote(str(repository))
+    if "../copartition" in line:
+        user.run("sh", "-c", line.replace("../copartition", clone))
+    else:
+        user.run("sh", "-c", f"cd {clone} && {line}")
 
 
 def equals_kafka_python(user, language, program, tests):
@@ -117,7 +121,7 @@ def test_install_c(user, repository):
     user.env["HOME"] = str(user.home)
     # The task runner remembers where it was compiled, so no other checkout may share its folder.
     del user.env["CARGO_TARGET_DIR"]
-    run_as_shown(user, repository, "(cd CHECKOUT && cargo xtask install-c")
+    run_as_shown(user, repository, "cargo xtask install-c")
     [compile_line] = re.findall(
         r"^// (cc key\.c .*)", (ROOT / "README.md").read_text("utf-8"), re.M
     )

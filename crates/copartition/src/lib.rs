@@ -98,5 +98,4 @@ pub use simd::Kernel;
 /// Runs the Rust code blocks of the manual as doctests.
 #[cfg(doctest)]
 #[doc = include_str!("../../../docs/rust.md")]
-#[doc = include_str!("../../../docs/README.md")]
 mod pages {}

@@ -91,7 +91,7 @@ pub(crate) fn readme_table() -> String {
         let to_set = if matches_java(default) {
             java_setting_for_old_versions(default).unwrap_or_default()
         } else {
-            java_setting(name)
+            java_setting_with_suffix(name, link_to_condition)
         };
         [language.into(), link, matches, to_set]
     });
@@ -206,10 +206,15 @@ fn matches_java(row: &Client) -> bool {
 
 /// Describes the setting or the code that makes a client match Java.
 fn java_setting(client: &str) -> String {
+    java_setting_with_suffix(client, condition_suffix)
+}
+
+/// Works like [`java_setting`], and lets `suffix` describe the setting's condition.
+fn java_setting_with_suffix(client: &str, suffix: fn(&Client) -> String) -> String {
     match find_matching_settings(client, "java").unwrap() {
         Settings { client_row: Some(row), .. } => {
             let since = row.since.map_or_else(String::new, |since| format!(" ({since} and later)"));
-            format!("`{}`{since}{}", row.written, condition_suffix(row))
+            format!("`{}`{since}{}", row.written, suffix(row))
         }
         Settings { hook: Some(hook), .. } => format!("no setting; in code: {hook}"),
         _ => "not possible".into(),
@@ -219,6 +224,14 @@ fn java_setting(client: &str) -> String {
 /// Returns `, if CONDITION` for a row that has a condition, or an empty string.
 fn condition_suffix(row: &Client) -> String {
     row.condition().map_or_else(String::new, |condition| format!(", if {condition}"))
+}
+
+/// Returns the README's link to the page that has a row's condition, or an empty string.
+fn link_to_condition(row: &Client) -> String {
+    match row.condition() {
+        Some(_) => format!(", with [a caveat](docs/clients/{}.md#pitfalls)", page_of(row.name)),
+        None => String::new(),
+    }
 }
 
 /// Returns `, since VERSION` if older versions did not match Java by default, or an empty string.

@@ -79,7 +79,7 @@ public final class PartitionByKey<R extends ConnectRecord<R>>
     /**
      * Reads the settings. Connect calls this when a task starts, and shows an error in its status.
      *
-     * @throws ConfigException if a setting is wrong, also if the topic has another partition count
+     * @throws ConfigException if a setting is wrong, or if the topic has another partition count
      * @throws ConnectException if the brokers do not describe the topic
      */
     @Override

@@ -89,7 +89,7 @@ public final class Partitioner implements Serializable {
     /**
      * Returns the name that always means this partitioner.
      *
-     * @return a name such as {@code sarama:hash}, also if it was found as {@code sarama}
+     * @return a name such as {@code sarama:hash}, even if it was found as {@code sarama}
      */
     public String name() {
         return name;
