@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use copartition::{PartitionCount, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    Analysis, AnalysisResult, KeyDisplay, MoveCounter, ObservedTopic, Partitioning, Plan,
-    PlanTotals, SimulatedAssigner, SpreadCounter, Status, VerifyOptions,
+    Analysis, AnalysisResult, InputContext, KeyDisplay, MoveCounter, ObservedTopic, Partitioning,
+    Plan, PlanTotals, SimulatedAssigner, SpreadCounter, Status, TopicConfig, VerifyOptions,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
@@ -332,6 +332,71 @@ fn each_kind_of_change_has_its_own_checklists() -> TestResult {
     };
     assert!(shrunk.contains("--create --topic NEW --partitions 12"));
     assert!(checklists_for(("java", 12), ("kafkajs", 12))?.is_empty());
+    Ok(())
+}
+
+/// Returns the steps that move a topic from 12 partitions to `new_count`. The topic inherits
+/// `configs` from its brokers.
+fn migration_steps(new_count: u32, configs: &[(&str, &str)]) -> TestResult<String> {
+    let mut context = InputContext::default();
+    for &(name, value) in configs {
+        let config = TopicConfig { value: value.into(), is_override: false };
+        context.settings.configs.insert(name.into(), config);
+    }
+    let mut plan = make_plan(&move_counter(("librdkafka", 12), ("java", new_count))?);
+    plan.set_context(&context);
+    Ok(plan.totals.checklists[0].steps.join("\n"))
+}
+
+#[test]
+fn fewer_partitions_get_a_limit_that_keeps_the_total() -> TestResult {
+    for (new_count, old_limit, limit) in [
+        (4, 1000, 3000),
+        (11, 1000, 1091),
+        (6, i64::MAX / 2, i64::MAX - 1),
+        (6, i64::MAX / 2 + 1, i64::MAX),
+    ] {
+        let steps = migration_steps(new_count, &[("retention.bytes", &old_limit.to_string())])?;
+        for phrase in [
+            format!("retention.bytes ({limit})"),
+            format!("from {old_limit} to {limit}: it limits each partition"),
+            format!("--alter --add-config retention.bytes={limit}\n"),
+        ] {
+            assert!(steps.replace('\'', "").contains(&phrase), "{phrase}: {steps}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn an_unknown_limit_gets_a_factor() -> TestResult {
+    assert!(migration_steps(4, &[])?.contains("multiply retention.bytes by 3 unless"));
+    assert!(migration_steps(11, &[])?.contains("multiply retention.bytes by 12/11 unless"));
+    Ok(())
+}
+
+#[test]
+fn the_limit_stays_if_the_topic_retains_as_much_as_before() -> TestResult {
+    let limit = ("retention.bytes", "1000");
+    for new_count in [12, 13] {
+        assert!(!migration_steps(new_count, &[])?.contains("multiply"));
+        let steps = migration_steps(new_count, &[limit])?;
+        assert!(steps.contains("retention.bytes (1000)"), "{steps}");
+        assert!(steps.contains("--alter --delete-config retention.bytes"), "{steps}");
+    }
+    for configs in [&[("retention.bytes", "-1")][..], &[limit, ("cleanup.policy", "compact")]] {
+        assert!(!migration_steps(4, configs)?.contains("retention.bytes"));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_size_step_counts_remote_segments() -> TestResult {
+    for (value, phrase) in [("true", "NEW has tiered storage"), ("false", "With tiered storage")] {
+        let configs = [("retention.bytes", "1000"), ("remote.storage.enable", value)];
+        let steps = migration_steps(12, &configs)?;
+        assert!(steps.contains(phrase) && steps.contains("RemoteLogSizeBytes"), "{steps}");
+    }
     Ok(())
 }
 

@@ -14,7 +14,8 @@
 //! A *tombstone* is a record without a value, which deletes its key in a compacted topic.
 
 use super::custom_copy::CustomCopy;
-use super::{key_field, new_topic};
+use super::key_field;
+use super::new_topic::{self, PartitionReduction};
 use crate::report::{
     InputContext, Instruction, KeyOrigin, SuggestedCommand, SummaryRole, TopicSettings,
     format_duration, shell_quote,
@@ -32,6 +33,8 @@ pub(crate) struct TopicMigration {
     pub(crate) partitioner: Option<&'static str>,
     /// The partition count of the new topic.
     pub(crate) partition_count: u32,
+    /// Present if the new topic has fewer partitions than the old one.
+    pub(crate) reduction: Option<PartitionReduction>,
     /// Whether the old topic is compacted; `None` if that is not known.
     pub(crate) is_compacted: Option<bool>,
     /// Whether the records show a fault that splits keys, which leaves consumers' state wrong.
@@ -104,8 +107,8 @@ impl TopicMigration {
         }
 
         // Switch the clients to the new topic.
-        steps.extend(new_topic::compare_size(&context.settings));
-        steps.extend(new_topic::restore_settings(&context.settings));
+        steps.extend(new_topic::compare_size(&context.settings, self.reduction));
+        steps.extend(new_topic::restore_settings(&context.settings, self.reduction));
         if self.has_split_keys {
             steps.push(rebuild_state());
         }

@@ -9,7 +9,7 @@ pub(super) const CHOOSE_PARTITIONER: &str =
     "Choose one PARTITIONER for all producers (`copartition clients` lists them).";
 
 /// The note below the steps of a migration.
-const MIGRATION_NOTE: &str = "prepare the changes before you stop the producers. \
+pub(crate) const MIGRATION_NOTE: &str = "prepare the changes before you stop the producers. \
     docs/tasks/new-topic.md covers Kafka Streams, consumer lag, ACLs, schemas and rollback";
 
 /// The steps that repair a topic.

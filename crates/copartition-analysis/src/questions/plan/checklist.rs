@@ -7,7 +7,9 @@
 use serde::Serialize;
 
 use super::partitioning::Partitioning;
-use crate::advice::{NEEDS_NEW_TOPIC, TopicMigration, in_place_steps, key_field};
+use crate::advice::{
+    MIGRATION_NOTE, NEEDS_NEW_TOPIC, PartitionReduction, TopicMigration, in_place_steps, key_field,
+};
 use crate::clients::OTHER_TOPICS_WARNING;
 use crate::deprecated::HasDeprecatedForm;
 use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
@@ -40,6 +42,11 @@ impl Checklist {
             Self { topic: topic.into(), steps: Vec::new(), instructions: Vec::new(), procedure };
         checklist.set_context(&InputContext::default());
         checklist
+    }
+
+    /// Returns the note that a report prints below the steps.
+    pub(super) fn note(&self) -> Option<&'static str> {
+        matches!(self.procedure, Procedure::Migration(_)).then_some(MIGRATION_NOTE)
     }
 
     /// Builds the steps for an input.
@@ -102,6 +109,7 @@ fn build_migration(
     TopicMigration {
         partitioner: Some(partitioner),
         partition_count: to.partition_count.get(),
+        reduction: PartitionReduction::new(from.partition_count.get(), to.partition_count.get()),
         is_compacted,
         preparations: vec![
             Instruction::new(

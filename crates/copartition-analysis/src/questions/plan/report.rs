@@ -6,7 +6,6 @@
 //! partition. A **flow** is the keys and records that go from one old partition to one new
 //! partition.
 
-use super::checklist::Checklist;
 use super::partitioning::Partitioning;
 use super::result::{
     Flow, MovedKey, PartitionerOrigin, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet,
@@ -66,9 +65,10 @@ impl AnalysisResult for Plan {
         );
 
         report.start_details();
-        for Checklist { topic, instructions, .. } in checklists {
-            report.add_heading(topic);
-            report.add_block(ReportBlock::Instructions(instructions.clone()));
+        for checklist in checklists {
+            report.add_heading(&checklist.topic);
+            report.add_block(ReportBlock::Instructions(checklist.instructions.clone()));
+            report.add_facts(checklist.note().map(|note| ("note", note.into())));
         }
         self.add_next_step(&mut report);
         self.add_flows(&mut report);
