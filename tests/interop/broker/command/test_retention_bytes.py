@@ -1,4 +1,4 @@
-"""A topic with retention.bytes moves from 12 partitions to 4, which then exceed that limit."""
+"""A topic with retention.bytes moves to fewer partitions, and must retain as much as before."""
 
 import re
 import time
@@ -6,11 +6,14 @@ import time
 import pytest
 import staged
 from copy_lab import Lab, Record, by_key, cleaning_broker, java
+from kafka_broker import TARGET
 from printed_steps import paste
 from waiting import wait_until
 
 LIMIT = 1_500_000
-WARNING = "might not hold the copy"
+CONFIG = {"retention.bytes": str(LIMIT), "segment.bytes": "1048576"}
+WARNING = "until you have measured"
+PAGE = (TARGET.parent / "docs/tasks/new-topic.md").read_text("utf-8")
 
 
 @pytest.fixture(scope="module")
@@ -20,6 +23,7 @@ def broker():
 
 
 def create_records(count, partitions):
+    """Returns records that the copier counts as 1,000 bytes each."""
     keys, now = [b"user-%05d" % number for number in range(count)], int(time.time() * 1000)
     return [Record(key, bytes(978), java(key, partitions), now) for key in keys]
 
@@ -30,46 +34,115 @@ def largest_partition(broker, topic):
     return max(sum(log.stat().st_size for log in path.glob("*.log")) for path in directories)
 
 
+def plan_steps(lab, topic, partitions):
+    done = staged.run("plan", "-b", lab.bootstrap, "-t", topic, "--to", partitions, "--details")
+    return re.split(r"\n\d+\. ", done.stdout)[1:]
+
+
 def follow(lab, broker, steps, new):
-    """Takes the steps that concern the topics. There are no clients to stop or to move."""
-    raised_limit = None
+    """Takes the steps that concern the topics, and returns the limit that the new topic gets."""
+    limit, printed_limits = None, set()
     for step in steps:
         text = " ".join(step.split())
         if text.startswith("Create"):
-            assert "--partitions 4 " in text
-            lab.topic(4, config=dict(re.findall(r"--config '?([\w.]+)=([^\s']+)", text)), name=new)
+            config = dict(re.findall(r"--config '?([\w.]+)=([^\s']+)", text))
+            lab.topic(int(re.search(r"--partitions (\d+)", text)[1]), config=config, name=new)
         elif text.startswith(("Copy", "Check the copy")):
             done = paste(step, "", new)
             assert done.returncode == 0, done.stdout + done.stderr
             assert (WARNING in done.stderr) == text.startswith("Copy")
+            printed_limits.update(map(int, re.findall(r"at least (\d+)", done.stderr)))
         elif text.startswith("Compare the size"):
-            assert f"retention.bytes ({LIMIT})" in text and "kafka-log-dirs.sh" in text
-            assert largest_partition(broker, new) > LIMIT
-            raised_limit = largest_partition(broker, new) + 1
+            assert "kafka-log-dirs.sh" in text
+            compared_limit = int(re.search(r"retention\.bytes \((\d+)\)", text)[1])
+            printed_limits.add(compared_limit)
+            if largest_partition(broker, new) > compared_limit:
+                limit = largest_partition(broker, new) + 1
         elif text.startswith("Restore"):
-            printed_limit = re.search(r"retention\.bytes=(\d+)", text)[1]
-            lab.configure(new, "retention.bytes", raised_limit or printed_limit)
+            restored_limit = int(re.search(r"retention\.bytes=(\d+)", text)[1])
+            assert printed_limits == {restored_limit}
+            limit = limit or restored_limit
+            lab.configure(new, "retention.bytes", limit)
+    return limit
+
+
+def test_a_topic_moves_to_fewer_partitions_grows_and_goes_back(broker):
+    lab, sent = Lab(broker.bootstrap_servers), create_records(12_000, 12)
+    old, new = lab.topic(12, sent, CONFIG), "fewer"
+    assert follow(lab, broker, plan_steps(lab, old, 4), new) == 3 * LIMIT
+
+    # The old topic had room for these records too, but 4 partitions with its limit do not.
+    more = create_records(4_000, 4)
+    lab.send(new, more)
+    sent += more
+    with_old_limit = lab.topic(4, lab.read(new), CONFIG)
+    wait_until(lambda: all(lab.starts(with_old_limit)))
+    assert by_key(lab.read(new)) == by_key(sent)
+
+    # These records exceed the total, so retention deletes some of the copied ones. It is paused
+    # while they arrive, so that it deletes in one pass and not during the check.
+    more = create_records(8_000, 4)
+    lab.configure(new, "retention.bytes", -1)
+    lab.send(new, more)
+    lab.configure(new, "retention.bytes", 3 * LIMIT)
+    sent += more
+    wait_until(lambda: all(lab.starts(new)))
+
+    # The commands for going back come from the manual.
+    names = {"orders": old, "orders-2": new, "PARTITIONER": "java"}
+    section = PAGE.partition("## Go back")[2]
+    copy_back, check = (
+        [names.get(word, word) for word in command.split()]
+        for command in re.findall(r"`python -m copartition\.copy \S+ (.*?)`", section)
+    )
+    lab.configure(old, "retention.bytes", -1)
+    lab.run(*check, "--allow", "retention", status=1)
+    assert f"on {old} above the measured size, and to at least {LIMIT} " in lab.run(*copy_back)
+    [option] = re.findall(r"--allow \w+", lab.run(*check, status=1))
+    assert f"`{option}`" in section
+    assert f"that only {old} has" in lab.run(*check, *option.split())
+
+    assert largest_partition(broker, old) > LIMIT
+    lab.configure(old, "retention.bytes", largest_partition(broker, old) + 1)
+    # A deletion in the other topic shows that retention has run with this limit.
+    starts = lab.starts(new)
+    lab.configure(new, "retention.bytes", LIMIT)
+    wait_until(lambda: lab.starts(new) != starts)
+    assert by_key(lab.read(old)) == by_key(sent)
 
 
 def test_the_steps_keep_every_record_unless_the_size_is_not_compared(broker):
     lab = Lab(broker.bootstrap_servers)
-    config = {"retention.bytes": str(LIMIT), "segment.bytes": "1048576"}
-    old = lab.topic(12, create_records(12_000, 12), config)
-    report = staged.run("plan", "-b", lab.bootstrap, "-t", old, "--to", "4", "--details").stdout
-    steps = re.split(r"\n\d+\. ", report)[1:]
+    # All these keys move to one partition, for which the same total is not enough.
+    records = [record for record in create_records(30_000, 12) if java(record.key, 5) == 0]
+    old = lab.topic(12, records, CONFIG)
+    steps = plan_steps(lab, old, 5)
 
     follow(lab, broker, steps, "careful")
     follow(lab, broker, [step for step in steps if not step.startswith("Compare")], "careless")
-    wait_until(lambda: all(lab.starts("careless")))
+    wait_until(lambda: any(lab.starts("careless")))
     assert not any(lab.starts(old) + lab.starts("careful"))
     assert by_key(lab.read("careful")) == by_key(lab.read(old))
 
 
 def test_the_warning_starts_above_the_limit_or_if_the_size_is_unknown(broker):
-    lab = Lab(broker.bootstrap_servers)
-    # Each record counts as 1,000 bytes.
-    old, new = lab.topic(4, create_records(100, 4), {"retention.bytes": "100000"}), lab.topic(1)
+    lab, config = Lab(broker.bootstrap_servers), {"retention.bytes": "100000"}
+    old, new = lab.topic(1, create_records(100, 1), config), lab.topic(1)
     assert WARNING not in lab.run(old, new)
-    lab.send(old, create_records(1, 4))
+    lab.send(old, create_records(1, 1))
+    assert "--allow retention" not in lab.run(old, new, "--check", status=1)
     assert "cannot tell the size" in lab.run(old, new)
     assert WARNING in lab.run(old, lab.topic(1), "--dry-run")
+
+
+def test_the_warning_names_the_lowest_limit_that_the_copier_accepts(broker):
+    lab = Lab(broker.bootstrap_servers)
+    old, new = lab.topic(4, create_records(10, 4), {"retention.bytes": "100000"}), lab.topic(3)
+    printed = lab.run(old, new, "--dry-run")
+    assert f"keep retention.bytes=-1 on {new} " in printed and "at least 133334 " in printed
+
+    too_small = lab.topic(3, config={"retention.bytes": "133333"})
+    assert "with retention.bytes=133333" in lab.refusal(old, too_small)
+    limited = lab.topic(3, config={"retention.bytes": "133334"})
+    assert WARNING not in lab.run(old, limited)
+    assert f"set retention.bytes=-1 on {limited} " in lab.run(old, limited)

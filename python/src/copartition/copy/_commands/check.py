@@ -61,6 +61,13 @@ def _check(source: Cluster, target: Cluster, options: Options) -> bool:
     _print_details(comparison)
     print(f"the check took {time.monotonic() - began:,.1f} s")
 
+    if Finding.DROPPED in failures:
+        print_note(
+            f"{new.name} has deleted records that {old.name} keeps. If you are going back to "
+            f"{old.name}, or do not need them, use --allow retention: the check then skips these "
+            f"records, and no longer proves that {new.name} is complete. Otherwise keep "
+            f"{old.name}, and copy it to an empty topic that retains more"
+        )
     if Finding.SPLIT_ORDER in failures and not comparison.old.progress:
         print_note(
             "without the copy's progress, a record that was delayed until after a run looks out of "
@@ -90,10 +97,13 @@ def _print_details(comparison: Comparison) -> None:
         f"{new.record_count:,} of {new.topic.name}, "
         f"with {format_count(comparison.key_count, 'key')}"
     )
-    for evidence in (old, new):
+    for evidence, other in ((old, new), (new, old)):
         if evidence.excused_count:
             records = format_count(evidence.excused_count, "record")
-            print(f"not compared: {records} of an age that {evidence.topic.name} has deleted")
+            print(
+                f"not compared: {records} that only {other.topic.name} has, probably because "
+                f"{evidence.topic.name} deleted its oldest records"
+            )
 
     for finding, keys in comparison.findings.items():
         keys.show(finding.value)

@@ -2,6 +2,7 @@
 
 import math
 import time
+from fractions import Fraction
 from typing import NamedTuple
 
 from copartition.copy._kafka.cluster import Cluster
@@ -11,6 +12,8 @@ from copartition.copy._shared.topic import Record, Topic
 # Estimated bytes that Kafka stores per record besides its key, value and headers.
 _RECORD_OVERHEAD = 12
 _MILLISECONDS_PER_HOUR = 3_600_000
+# Kafka reads retention.bytes as a Java long.
+_MAX_LIMIT = 2**63 - 1
 
 
 class _RetentionSnapshot(NamedTuple):
@@ -87,20 +90,34 @@ class RetentionCheck:
         self._warn_about_size()
 
     def _warn_about_size(self) -> None:
-        """Warns unless the copy is known to fit the retention.bytes of both topics."""
-        new, size = self._new, max(self._sizes)
-        limited = min(self._old, new, key=lambda topic: topic.retention("bytes"))
-        limit = limited.retention("bytes")
-        if size > limit:
-            reason = f"a partition of {new.name} gets {size:,} bytes before compression"
-        elif limit < math.inf and new.ends != new.starts:
-            reason = f"this run cannot tell the size of the records that {new.name} already has"
+        """Says which retention.bytes the new topic needs, if a topic's limit may be too low."""
+        old, new, size = self._old, self._new, max(self._sizes)
+        old_limit, new_limit = old.retention("bytes"), new.retention("bytes")
+        has_records = new.ends != new.starts
+        if has_records:
+            estimate = f"This run cannot tell the size of the records that {new.name} already has"
+        else:
+            estimate = f"A partition gets {size:,} bytes before compression"
+
+        if new_limit < math.inf:
+            # `check` has compared this run's records with the limit.
+            if not has_records:
+                return
+            action, minimum = "set", f"its current {new_limit}"
+        elif old_limit < math.inf:
+            if not has_records and size <= old_limit and new.partitions >= old.partitions:
+                return
+            limit = math.ceil(Fraction(old_limit) * old.partitions / new.partitions)
+            action = "keep"
+            minimum = f"{min(limit, _MAX_LIMIT)} (to hold as much in total as {old.name})"
         else:
             return
+
         print_note(
-            f"retention.bytes={limit} of {limited.name} might not hold the copy: {reason}. Find "
-            f"the largest partition of {new.name} with kafka-log-dirs.sh after the copy. With a "
-            "limit below that size, Kafka deletes records"
+            f"warning: {action} retention.bytes=-1 on {new.name} until you have measured its "
+            "largest partition (see docs/tasks/new-topic.md). Then set retention.bytes on "
+            f"{new.name} above the measured size, and to at least {minimum}. With a lower limit, "
+            f"Kafka deletes records. {estimate}"
         )
 
     def _refuse(self, setting: str, reason: str) -> None:
