@@ -97,13 +97,13 @@ def test_a_topic_moves_to_fewer_partitions_grows_and_goes_back(broker):
     )
     lab.configure(old, "retention.bytes", -1)
     lab.run(*check, "--allow", "retention", status=1)
-    assert f"on {old} above the measured size, and to at least {LIMIT} " in lab.run(*copy_back)
+    assert f"on {old} above the measured size, and to at least {3 * LIMIT} " in lab.run(*copy_back)
     [option] = re.findall(r"--allow \w+", lab.run(*check, status=1))
     assert f"`{option}`" in section
     assert f"that only {old} has" in lab.run(*check, *option.split())
 
     assert largest_partition(broker, old) > LIMIT
-    lab.configure(old, "retention.bytes", largest_partition(broker, old) + 1)
+    lab.configure(old, "retention.bytes", max(largest_partition(broker, old) + 1, 3 * LIMIT))
     # A deletion in the other topic shows that retention has run with this limit.
     starts = lab.starts(new)
     lab.configure(new, "retention.bytes", LIMIT)
@@ -146,3 +146,10 @@ def test_the_warning_names_the_lowest_limit_that_the_copier_accepts(broker):
     limited = lab.topic(3, config={"retention.bytes": "133334"})
     assert WARNING not in lab.run(old, limited)
     assert f"set retention.bytes=-1 on {limited} " in lab.run(old, limited)
+
+
+def test_the_warning_does_not_lower_the_limit_for_more_partitions(broker):
+    lab = Lab(broker.bootstrap_servers)
+    old, new = lab.topic(2, create_records(10, 2), {"retention.bytes": "100000"}), lab.topic(8)
+    lab.run(old, new)
+    assert "at least 100000 " in lab.run(old, new)

@@ -107,9 +107,11 @@ class RetentionCheck:
         elif old_limit < math.inf:
             if not has_records and size <= old_limit and new.partitions >= old.partitions:
                 return
-            limit = math.ceil(Fraction(old_limit) * old.partitions / new.partitions)
+            # More partitions do not lower the limit, because a busy key stays on one of them.
+            factor = Fraction(max(old.partitions, new.partitions), new.partitions)
+            limit = math.ceil(Fraction(old_limit) * factor)
             action = "keep"
-            minimum = f"{min(limit, _MAX_LIMIT)} (to hold as much in total as {old.name})"
+            minimum = f"{min(limit, _MAX_LIMIT)} (to hold as much as {old.name})"
         else:
             return
 
