@@ -304,6 +304,31 @@ fn each_binding_section_and_connector_is_a_producer() {
 }
 
 #[test]
+fn admin_is_a_name_only_directly_below_the_section_for_producers() {
+    assert_summaries(&[
+        (DOTNET, "a.json", r#"{"Producer": {"Admin": {"Partitioner": "Murmur2"}}}"#, "0 murmur2"),
+        (
+            DOTNET,
+            "a.json",
+            r#"{"KafkaProducer": {"UserAdmin": {"Partitioner": "Murmur2"}}}"#,
+            "0 murmur2",
+        ),
+        (
+            DOTNET,
+            "a.json",
+            r#"{"Producer": {"AdminClient": {"Partitioner": "Murmur2"}}}"#,
+            "1 consistent_random",
+        ),
+        (
+            DOTNET,
+            "a.json",
+            r#"{"OrderProducer": {"Admin": {"Partitioner": "Murmur2"}}}"#,
+            "1 consistent_random",
+        ),
+    ]);
+}
+
+#[test]
 fn a_setting_for_a_consumer_or_another_client_does_not_apply_to_the_producer() {
     let node = "node-rdkafka";
     assert_summaries(&[

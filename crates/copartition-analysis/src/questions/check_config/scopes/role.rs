@@ -65,7 +65,7 @@ impl Role {
         if previous.is_any(&["bindings"]) && level.has_any_word(&["in", "input"]) {
             return Some(Self::Reader);
         }
-        if has_user_named_children(previous) {
+        if has_user_named_children(previous) || is_producer_named_admin(level, previous) {
             return None;
         }
 
@@ -106,6 +106,13 @@ impl Role {
             Self::Producer | Self::Other => None,
         }
     }
+}
+
+/// Returns whether `level` names a producer, as in `producer.admin`. In `producer.adminClient`, and
+/// for a service as in `order-producer.admin`, it is an admin client.
+fn is_producer_named_admin(level: &NameLevel, previous: &NameLevel) -> bool {
+    let is_in_producer_section = previous.head_noun() == "producer" && previous.is_filler();
+    is_in_producer_section && level.head_noun() == "admin" && !level.has_any_word(&["client"])
 }
 
 /// Returns whether the level after `level` is a name that the user chose. The words in such a name
