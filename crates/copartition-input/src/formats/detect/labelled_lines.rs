@@ -211,13 +211,48 @@ fn label_name<'a>(label: &Captures<'a>) -> Option<Match<'a>> {
     label.get(2).or(label.get(5))
 }
 
+/// Returns the labels of a line, without the words that only introduce the record's fields.
+///
+/// Such a word looks like a label, and its match includes the space that the next label needs.
+/// `message` is one in `Received message: key=a`, but labels the value in `key=a message: offset=7`.
+fn find_labels(line: &str) -> Option<Vec<Captures<'_>>> {
+    let pattern = Regex::new(LABEL_PATTERN).ok()?;
+    let placeholder_of = |label: &Captures<'_>| {
+        label_name(label).map_or("%h", |name| placeholder_for_label(name.as_str()))
+    };
+
+    let mut labels = Vec::new();
+    let mut position = 0;
+    while let Some(label) = pattern.captures_at(line, position) {
+        let matched = label.get(0)?;
+        let is_new = |placeholder| labels.iter().all(|seen| placeholder_of(seen) != placeholder);
+        let may_be_introduction = matches!(placeholder_of(&label), "%h" | "%s") && is_new("%k");
+        let is_hidden_field = |next: Captures<'_>| {
+            let placeholder = placeholder_of(&next);
+            let is_adjacent = label_name(&next).is_some_and(|name| name.start() == matched.end());
+            is_adjacent && placeholder != "%h" && is_new(placeholder)
+        };
+
+        position = matched.end();
+        if may_be_introduction
+            && matched.as_str().ends_with(' ')
+            && pattern.captures_at(line, position - 1).is_some_and(is_hidden_field)
+        {
+            position -= 1;
+        } else {
+            labels.push(label);
+        }
+    }
+    Some(labels)
+}
+
 /// Returns the labels of a line, except those inside the record's value or headers, which the next
 /// record may not have.
 ///
 /// That drops `zone` from `key=a value={"zone": 2} partition=3`. It drops nothing from
 /// `payload={"key": "a", "partition": 3}`, where the brackets enclose the record itself.
 fn find_record_labels(line: &str) -> Option<Vec<Captures<'_>>> {
-    let mut labels: Vec<_> = Regex::new(LABEL_PATTERN).ok()?.captures_iter(line).collect();
+    let mut labels = find_labels(line)?;
     let contents: Vec<_> = labels.iter().filter_map(|label| find_content(line, label)).collect();
 
     for content in contents {
