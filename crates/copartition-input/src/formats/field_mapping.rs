@@ -269,6 +269,17 @@ impl FieldMapping {
                 && !self.hashed_null_words.iter().any(is_hashed)
     }
 
+    /// Returns whether a text is hashed only because an option names its column. In a detected
+    /// column, it would be a null key.
+    #[inline]
+    pub(super) fn is_possible_null(&self, text: &[u8]) -> bool {
+        self.has_nulls_as_text
+            && self.options.key_field.is_some()
+            && self.null_tokens.is_empty()
+            && DEFAULT_NULL_TOKENS.contains(&text)
+            && !self.options.exact_bytes
+    }
+
     /// Returns the name of the input field that fills a slot.
     #[inline]
     pub(super) fn field_name(&self, slot: usize) -> Option<&str> {

@@ -29,6 +29,8 @@ pub(super) enum KeyOutcome {
     Exact,
     /// The key was written, but starts or ends with a space.
     Padded,
+    /// The key was written, but its text, or that of one of its fields, may stand for null.
+    PossibleNull,
     /// A table's key was written, but is not UTF-8.
     NotUtf8,
     /// Nothing was written, since the key is null or missing.
@@ -239,6 +241,7 @@ fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutc
         [b'"' | b'{', ..] if mapping.may_have_decoded_json => {
             KeyOutcome::Lost(MAYBE_DECODED_REASON)
         }
+        _ if mapping.is_possible_null(text) => KeyOutcome::PossibleNull,
         _ if !mapping.is_table => KeyOutcome::Exact,
         _ if mapping.is_truncated(text) => KeyOutcome::Lost(TRUNCATED_REASON),
         _ if mapping.tool.key_handling == KeyHandling::CommasReplaced && text.contains(&b';') => {
@@ -284,6 +287,7 @@ fn write_joined_key<'a>(
         _ => Ok(cell.text()),
     };
     let key_fields = key_fields.map(field_text).collect::<Result<Vec<_>, _>>()?;
+    let has_possible_null = key_fields.iter().flatten().any(|text| mapping.is_possible_null(text));
     let key_fields = key_fields.iter().map(|text| unless_null(mapping, text.as_deref()));
 
     let mut text = Vec::new();
@@ -291,7 +295,7 @@ fn write_joined_key<'a>(
         return Ok(KeyOutcome::Null);
     }
     mapping.options.key_format.encode(&text, key)?;
-    Ok(KeyOutcome::Exact)
+    Ok(if has_possible_null { KeyOutcome::PossibleNull } else { KeyOutcome::Exact })
 }
 
 /// Appends all fields with their names, as an *event*: the list from which `choose-key` picks a key

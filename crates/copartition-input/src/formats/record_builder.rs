@@ -392,6 +392,7 @@ impl RecordBuilder {
         match outcome {
             KeyOutcome::Exact | KeyOutcome::Null => {}
             KeyOutcome::NullToken => self.counts.null_tokens += 1,
+            KeyOutcome::PossibleNull => self.counts.possible_nulls += 1,
             KeyOutcome::Padded => self.counts.padded_keys += 1,
             KeyOutcome::NotUtf8 => self.counts.keys_not_utf8 += 1,
             KeyOutcome::Lost(reason) => {

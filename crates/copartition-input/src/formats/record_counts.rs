@@ -10,6 +10,9 @@ const POSSIBLE_TOMBSTONES_WARNING: &str = "values that are empty or a word such 
     be tombstones (to find failed deletes, specify the text that means null, as in \
     --null-token '' or --null-token NULL)";
 
+const POSSIBLE_NULLS_WARNING: &str = "keys with a cell that is empty or a word such as NULL, hashed \
+    as text (if they are null keys, use --null-token '' or --null-token NULL)";
+
 /// How many rows of an input were read, and how many of them were suspicious in each way.
 #[derive(Default)]
 pub(super) struct RecordCounts {
@@ -21,6 +24,8 @@ pub(super) struct RecordCounts {
     pub(super) first_loss_reason: Option<&'static str>,
     /// The keys that were read as null because their text is a null token.
     pub(super) null_tokens: u64,
+    /// The keys that were hashed although their text may stand for null.
+    pub(super) possible_nulls: u64,
     /// The values whose text may stand for null.
     pub(super) possible_tombstones: u64,
     /// The keys that start or end with a space.
@@ -44,6 +49,7 @@ impl RecordCounts {
         self.lost_keys += later.lost_keys;
         self.first_loss_reason = self.first_loss_reason.or(later.first_loss_reason);
         self.null_tokens += later.null_tokens;
+        self.possible_nulls += later.possible_nulls;
         self.possible_tombstones += later.possible_tombstones;
         self.padded_keys += later.padded_keys;
         self.keys_not_utf8 += later.keys_not_utf8;
@@ -66,9 +72,13 @@ impl RecordCounts {
         let kept_lost_keys = if keeps_lost_keys { self.lost_keys } else { 0 };
         let uses_tombstones = mapping.options.purpose == ReadPurpose::KeysAndPartitions;
         let possible_tombstones = if uses_tombstones { self.possible_tombstones } else { 0 };
+        // `spread` reports empty keys and keys such as NULL itself, for every kind of input.
+        let is_for_spread = mapping.options.purpose == ReadPurpose::PartitionLoad;
+        let possible_nulls = if is_for_spread { 0 } else { self.possible_nulls };
         let counted = [
             (&*doubtful, self.doubtful_records),
             (null_token_warning(mapping.tool), guessed_nulls),
+            (POSSIBLE_NULLS_WARNING, possible_nulls),
             (POSSIBLE_TOMBSTONES_WARNING, possible_tombstones),
             (&self.kept_lost_keys_warning(), kept_lost_keys),
             ("keys with leading or trailing spaces (hashed as part of the key)", self.padded_keys),
