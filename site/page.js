@@ -69,12 +69,13 @@ async function placeKey() {
   find('other-bytes').hidden = !hasKey
   writeLink()
   const [verdict, places] = [find('verdict'), find('places')]
-  const answer = await show(find('every-setting').querySelector('.answer'), { explain: typedKey() })
+  const typed = typedKey()
+  const answer = await show(find('every-setting').querySelector('.answer'), { explain: typed })
   if (answer.error) {
     verdict.textContent = answer.error
     places.replaceChildren()
   } else if (answer.html) {
-    verdict.textContent = `${answer.answer.key ?? 'no key'}: ${answer.verdict}`
+    verdict.textContent = `${typed.key ?? 'no key'}: ${answer.verdict}`
     places.replaceChildren(...answer.by_partition.map(placeItem))
   }
   verdict.classList.toggle('error', Boolean(answer.error))

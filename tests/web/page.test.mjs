@@ -144,9 +144,11 @@ test('every way to write a key is known', async () => {
   for (const format of formats) {
     await page.selectOption('#key-format', format)
     const key = { 'uuid-bytes': '00000000-0000-0000-0000-000000000000', boolean: 'true', base64: 'YWI=' }[format]
-    if (format !== 'none') await page.fill('#key', key ?? '42')
+    if (format !== 'none') await page.fill('#key', key ?? '1000')
     await answered(page)
     assert.equal(await page.$('#verdict.error'), null, format)
+    const [shownKey] = (await page.textContent('#verdict')).split(': ')
+    assert.equal(shownKey, format === 'none' ? 'no key' : (key ?? '1000'), format)
   }
 })
 
