@@ -1,11 +1,11 @@
 //! `copartition spread`: shows how evenly records are spread over the partitions, and the cause of
 //! any skew.
 
-use clap::Args;
-use copartition_analysis::{Analysis, SimulatedAssigner, SpreadOptions, defaults};
+use clap::{Arg, Args};
+use copartition_analysis::{Analysis, RecordTotals, SimulatedAssigner, SpreadOptions, defaults};
 use copartition_input::ReadPurpose;
 
-use crate::args::{PartitionerArg, ReportArgs};
+use crate::args::{OutputFormat, PartitionerArg, ReportArgs};
 use crate::error::{CliError, CliResult};
 use crate::input::InputArgs;
 use crate::output::Output;
@@ -17,10 +17,14 @@ use crate::stderr::print_note;
 /// more than 500,000 distinct keys, or with long keys, some numbers are estimates and are marked as
 /// such.
 ///
+/// The records of a dump or a live topic are counted on the partitions that they are on. With -P,
+/// the report also prints a command that shows the load that this partitioner would give.
+///
 /// Exits with 0 whether or not the load is even, and with 3 (cannot tell) if no record has a
 /// partition.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
+#[command(mut_args(describe_partitioner))]
 pub(crate) struct SpreadArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
@@ -43,6 +47,13 @@ pub(crate) struct SpreadArgs {
     pub(crate) report: ReportArgs,
 }
 
+/// Replaces the help of `-P`, whose id is `name`. `mut_arg` would move the flag to the end.
+fn describe_partitioner(arg: Arg) -> Arg {
+    const HELP: &str = "The client or partitioner for keys that have no partition in the input. \
+        `copartition clients` lists the names [default: java]";
+    if arg.get_id() == "name" { arg.help(HELP) } else { arg }
+}
+
 pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
     let page = args.report.html.open()?;
@@ -56,7 +67,7 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let input = args.input.open()?.with_purpose(ReadPurpose::PartitionLoad);
     args.partitioner.print_notes(&resolved, args.report.format());
     let options = SpreadOptions {
-        partitioner: Some(resolved),
+        partitioner: args.partitioner.is_specified().then_some(resolved),
         unassigned: Some(args.unassigned),
         seed: Some(args.seed),
         top: args.report.top,
@@ -68,6 +79,7 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
         let mut analysis = options.start_counts_only(input.partition_count())?;
         let summary = input.read(|source| analysis.read_source(source))?;
         let result = analysis.finish()?;
+        print_unused_options(args, &result.totals);
         return output.print_input_result(&args.report, page, result, &args.input, &summary);
     }
 
@@ -82,7 +94,17 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
         ));
     }
     let result = analysis.finish()?;
+    print_unused_options(args, &result.totals);
     output.print_input_result(&args.report, page, result, &args.input, &summary)
+}
+
+/// Prints the report's notes about unused options, if the output format has no place for them.
+fn print_unused_options(args: &SpreadArgs, totals: &RecordTotals) {
+    if args.report.format() != OutputFormat::Table {
+        for note in totals.unused_option_notes() {
+            print_note(&note);
+        }
+    }
 }
 
 const EXAMPLES: &str = r"Examples:

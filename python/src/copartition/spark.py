@@ -171,8 +171,8 @@ def spread(
 ) -> Spread:
     """Counts how rows would spread over a topic's partitions, and explains why.
 
-    With the column `partition`, a record is counted on the partition that it has there. The others
-    are as for `identify` and `copartition.spread`.
+    With the column `partition`, a record is counted on the partition that it has there, whatever
+    `partitioner` is. The others are as for `identify` and `copartition.spread`.
 
     >>> records = session.createDataFrame([('user-1',), ('user-2',), ('user-3',)], 'key string')
     >>> [load.records for load in copartition.spark.spread(records, 6).per_partition]

@@ -71,3 +71,8 @@ pub(crate) fn format_optional_number(number: Option<i64>) -> String {
 pub(crate) fn format_key_count(key_count: usize) -> String {
     format!("{key_count} {}", if key_count == 1 { "key" } else { "keys" })
 }
+
+/// Formats a number of partitions, as `1 partition` or `3 partitions`.
+pub(crate) fn format_partition_count(count: u32) -> String {
+    format!("{count} {}", if count == 1 { "partition" } else { "partitions" })
+}

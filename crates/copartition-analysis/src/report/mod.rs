@@ -25,8 +25,9 @@ pub(crate) use self::block::{
     TableColumn, TableRow, Timeline, TimelineLane,
 };
 pub(crate) use self::format::{
-    format_duration, format_key_count, format_optional_number, format_partitions, format_percent,
-    format_time, format_time_to_minute, truncate_chars, truncate_for_display,
+    format_duration, format_key_count, format_optional_number, format_partition_count,
+    format_partitions, format_percent, format_time, format_time_to_minute, truncate_chars,
+    truncate_for_display,
 };
 pub use self::input_context::{InputContext, KeyOrigin, ScriptLogin, TopicConfig, TopicSettings};
 pub(crate) use self::instruction::{Instruction, SuggestedCommand, SummaryRole};
@@ -90,6 +91,8 @@ struct NextStep {
     command: String,
     /// Whether the command takes a second topic, which the user must fill in.
     needs_other_topic: bool,
+    /// A subcommand with all its arguments, which reads the output of `command`.
+    piped_into: Option<String>,
 }
 
 impl Report {
@@ -230,6 +233,17 @@ impl Report {
             description: description.into(),
             command: command.into(),
             needs_other_topic: false,
+            piped_into: None,
+        });
+    }
+
+    /// Suggests running `command` on the input, and piping its output into the subcommand `reader`.
+    pub(crate) fn add_piped_step(&mut self, description: String, command: &str, reader: String) {
+        self.push_next_step(NextStep {
+            description,
+            command: command.into(),
+            needs_other_topic: false,
+            piped_into: Some(reader),
         });
     }
 
@@ -239,6 +253,7 @@ impl Report {
             description: "if you join this topic with another one, compare them".into(),
             command: "compare".into(),
             needs_other_topic: true,
+            piped_into: None,
         });
     }
 
@@ -256,7 +271,10 @@ impl Report {
             (true, false) => "OTHER",
             (true, true) => "-t OTHER",
         };
-        let words = ["copartition", &step.command, other_topic, &self.input];
+        let mut words = vec!["copartition", &step.command, other_topic, &self.input];
+        if let Some(reader) = &step.piped_into {
+            words.extend(["| copartition", reader]);
+        }
         words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
     }
 

@@ -92,7 +92,10 @@ impl SpreadOptions {
     pub fn start_counts_only(&self, partitions: PartitionCount) -> Result<RecordCounter, Error> {
         let partitioner = defaults::partitioner_or_default(self.partitioner)?;
         let seed = self.seed.unwrap_or(defaults::SEED);
-        RecordCounter::new(&partitioner, partitions, self.unassigned.unwrap_or_default(), seed)
+        let assigner = self.unassigned.unwrap_or_default();
+        let mut counter = RecordCounter::new(&partitioner, partitions, assigner, seed)?;
+        counter.totals.is_partitioner_named = self.partitioner.is_some();
+        Ok(counter)
     }
 }
 

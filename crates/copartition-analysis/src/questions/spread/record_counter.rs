@@ -46,7 +46,7 @@ pub struct RecordCounter {
     /// The record count of each partition.
     pub(super) partition_records: Vec<u64>,
     /// The running sums. [`totals`](Self::totals) adds the minimum, the maximum and the skew.
-    totals: RecordTotals,
+    pub(super) totals: RecordTotals,
 }
 
 /// How [`RecordCounter::count_record`] placed a record.

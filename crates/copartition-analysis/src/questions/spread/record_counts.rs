@@ -11,7 +11,9 @@ use serde::Serialize;
 use super::simulated_assigner::SimulatedAssigner;
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 use crate::deprecated;
-use crate::report::{Report, Severity, add_partition_chart, format_percent, shell_quote};
+use crate::report::{
+    Report, Severity, add_partition_chart, format_partition_count, format_percent, shell_quote,
+};
 use crate::status::Status;
 
 /// The result of `spread --counts-only`: how many records each partition has, without statistics
@@ -80,6 +82,9 @@ pub struct RecordTotals {
     pub assigner: SimulatedAssigner,
     /// The seed of the assigner's random choices.
     pub seed: u64,
+    /// Whether the caller named the partitioner, and so may expect it to decide the counts.
+    #[serde(skip)]
+    pub(super) is_partitioner_named: bool,
 }
 
 /// The record count of one partition.
@@ -172,10 +177,61 @@ impl RecordTotals {
         partition_records: &[u64],
         may_be_chance: bool,
     ) -> Report {
-        let (severity, headline) = self.headline(partition_records, may_be_chance);
-        let noun = if self.partitions == 1 { "partition" } else { "partitions" };
-        let title = format!("How {name} spreads over {} {noun}", self.partitions);
-        Report::new(title, headline, severity).with_subject(name)
+        let (severity, mut headline) = self.headline(partition_records, may_be_chance);
+        if self.is_partitioner_overridden() {
+            let partitioner = shell_quote(self.partitioner);
+            headline = if self.explicit_records == self.records {
+                format!("by the recorded partitions, not by {partitioner}, {headline}")
+            } else {
+                format!("by the recorded partitions, or else by {partitioner}, {headline}")
+            };
+        }
+
+        let title = format!("How {name} spreads over {}", format_partition_count(self.partitions));
+        let mut report = Report::new(title, headline, severity).with_subject(name);
+        report.add_facts(self.unused_option_notes().into_iter().map(|note| ("note", note)));
+        // `place` prints one key per row, which would lose the weights.
+        if self.is_partitioner_overridden() && self.rows == self.records {
+            self.add_recount_step(&mut report);
+        }
+        report
+    }
+
+    /// Returns whether the caller named a partitioner, but the input's partitions were counted.
+    const fn is_partitioner_overridden(&self) -> bool {
+        self.is_partitioner_named && self.explicit_records > 0
+    }
+
+    /// Returns a note for each option that the input's partitions have overridden.
+    pub fn unused_option_notes(&self) -> Vec<String> {
+        let mut notes = Vec::new();
+        if self.is_partitioner_overridden() {
+            notes.push(format!(
+                "{} was not applied to records that have a partition. To see its load, pass the \
+                 keys without their partitions",
+                shell_quote(self.partitioner)
+            ));
+        }
+        let are_all_explicit = self.records > 0 && self.explicit_records == self.records;
+        if self.assigner != SimulatedAssigner::Apart && are_all_explicit {
+            let assigner = self.assigner;
+            notes.push(format!("{assigner} was not simulated, since every record has a partition"));
+        }
+        notes
+    }
+
+    /// Suggests the pipeline that counts the keys of any input without their partitions.
+    fn add_recount_step(&self, report: &mut Report) {
+        let partitioner = shell_quote(self.partitioner);
+        let mut recount = format!(
+            "spread - -n {} -P {partitioner} --key-field key_hex --key-format hex",
+            self.partitions
+        );
+        if self.assigner != SimulatedAssigner::Apart {
+            recount += &format!(" --unassigned {} --seed {}", self.assigner, self.seed);
+        }
+        let description = format!("see the load that {partitioner} would give");
+        report.add_piped_step(description, "place --format ndjson", recount);
     }
 
     fn headline(&self, partition_records: &[u64], may_be_chance: bool) -> (Severity, String) {
@@ -311,7 +367,11 @@ impl AnalysisResult for SpreadCounts {
         let mut report = self.totals.start_report(name, &records, may_be_chance);
         add_partition_chart(&mut report, &records, self.totals.partitions.into());
         if report.severity() == Severity::Notice {
-            let command = format!("spread -P {}", shell_quote(self.totals.partitioner));
+            let command = if self.totals.explicit_records == self.totals.records {
+                "spread".into()
+            } else {
+                format!("spread -P {}", shell_quote(self.totals.partitioner))
+            };
             report.add_next_step("find the cause and the hot keys", command);
         }
 

@@ -157,8 +157,6 @@ impl Spread {
     fn add_next_step(&self, report: &mut Report) {
         let totals = &self.totals;
         let are_all_explicit = totals.explicit_records == totals.records;
-        // If one partition has every record, the report has explained that without `identify`.
-        let are_all_on_one_partition = totals.max == totals.placed_records;
         if totals.placed_records == 0 && totals.null_key_records > 0 {
             let command =
                 format!("spread -P {} --unassigned sticky:100", shell_quote(totals.partitioner));
@@ -166,7 +164,7 @@ impl Spread {
                 "simulate how null keys spread if a client sends batches of 100 records",
                 command,
             );
-        } else if are_all_explicit && self.keys.keys > 0 && !are_all_on_one_partition {
+        } else if are_all_explicit && self.keys.keys > 0 && totals.partitions > 1 {
             report.add_next_step("find out which partitioners wrote this topic", "identify");
         }
     }

@@ -15,8 +15,7 @@ use super::record_counts::{MIN_RECORDS_TO_JUDGE, is_even_load};
 use super::result::{FullestPartition, HotKey, PartitionLoad, Spread};
 use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::clients::{
-    SkewExplanation, explain_constant_partition, explain_empty_key_skew, explain_null_key_skew,
-    explain_sticky_skew,
+    SkewExplanation, explain_empty_key_skew, explain_null_key_skew, explain_sticky_skew,
 };
 use crate::key::{NULL_LIKE_TEXTS, input_description};
 use crate::report::format_percent;
@@ -88,7 +87,7 @@ fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
     {
         let cause = format!("{name} hashes {}, not the record's key", input_description(input));
         let hint = format!("hash something with many values ({setting}); that moves keys");
-        return Some(vec![("cause", cause), ("fix", hint)]);
+        return Some(blame_partitioner(spread, cause, hint));
     }
 
     if matches!(partitioner.keyed(), Keyed::Partition0) {
@@ -97,9 +96,18 @@ fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
         let cause = format!("{name} sends every record to partition 0");
         let hint =
             format!("choose a different setting; this lists them: copartition clients {client}");
-        return Some(vec![("cause", cause), ("fix", hint)]);
+        return Some(blame_partitioner(spread, cause, hint));
     }
     None
+}
+
+/// Returns a cause that lies in the chosen partitioner, and its fix. The cause is only a
+/// possibility if the input has partitions, because any partitioner may have chosen those.
+fn blame_partitioner(spread: &Spread, mut cause: String, hint: String) -> Vec<Fact> {
+    if spread.totals.explicit_records > 0 {
+        cause.insert_str(0, "if this partitioner wrote the records: ");
+    }
+    vec![("cause", cause), ("fix", hint)]
 }
 
 /// Applies if only every n-th partition has records, such as 0, 2, 4 and 6 of 8 partitions. It does
@@ -293,7 +301,7 @@ fn explain_hashed_key_part(spread: &Spread) -> Option<Vec<Fact>> {
              or too few values make the load uneven"
         );
         let hint = "hash a part of the key that has more values; that moves keys";
-        vec![("cause", cause), ("fix", hint.into())]
+        blame_partitioner(spread, cause, hint.into())
     })
 }
 
@@ -427,9 +435,16 @@ fn explain_keys_on_one_partition(
         format!("{} of {total_keys}", fullest.keys)
     };
     let cause = format!("{how_many} keys are on partition {}", fullest.partition);
-    let mut facts = vec![("cause", cause + spread.estimate_note())];
-    facts.extend(explain_constant_partition(fullest.partition).into_facts());
-    Some(facts)
+    let growth = if fullest.partition == 0 { "the topic once had 1 partition, " } else { "" };
+    let reason = format!(
+        "{growth}a producer sets the partition, or it hashes something that these records share, \
+         such as a database name"
+    );
+    Some(vec![
+        ("cause", cause + spread.estimate_note()),
+        ("why", reason),
+        ("fix", "run copartition identify to find out which".into()),
+    ])
 }
 
 /// Returns the reason why a partition has more keys than others, according to the uniformity test,
