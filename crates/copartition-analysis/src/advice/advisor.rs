@@ -339,7 +339,7 @@ impl Advisor<'_> {
             clues.push(self.best_clue());
         } else if old_counts.contains(&1) {
             // A count of 1 looks the same as a producer that always names partition 0.
-            clues.push(ProducerClue::OnePartition(0));
+            clues.push(ProducerClue::BeforeGrowth);
         }
         clues
     }

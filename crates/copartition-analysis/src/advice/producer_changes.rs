@@ -23,6 +23,8 @@ pub(super) enum ProducerClue {
     NotExamined,
     /// All their records are on this partition.
     OnePartition(u32),
+    /// They may not exist, because growth from one partition explains their records too.
+    BeforeGrowth,
     /// They spread the records of one key over many partitions.
     KeysIgnored,
     /// They differ from the target only for empty or null keys.
@@ -38,7 +40,10 @@ pub(super) enum ProducerClue {
 impl ProducerClue {
     /// Returns whether these producers may keep related keys together on purpose.
     pub(super) fn may_be_intentional(&self) -> bool {
-        !matches!(self, Self::OnePartition(_) | Self::EmptyKeys | Self::ProbableClient(_))
+        !matches!(
+            self,
+            Self::OnePartition(_) | Self::BeforeGrowth | Self::EmptyKeys | Self::ProbableClient(_)
+        )
     }
 }
 
@@ -116,6 +121,14 @@ pub(super) fn match_unknown_producers(clue: &ProducerClue, target: Option<&str>)
                  the partition{default_field_hint}. Leave their other topics as they are."
             )).with_summary(SummaryRole::Fix, format!("{short_task}: look for a call that sets partition {partition}{default_field_hint}"));
         }
+        ProducerClue::BeforeGrowth => {
+            return Instruction::new(format!(
+                "Change any producer that always chooses partition 0 to match {target_name}. Its \
+                 records would look like those from before the topic grew. Leave its other topics \
+                 as they are."
+            ))
+            .with_summary(SummaryRole::Fix, "make sure that no producer sets partition 0");
+        }
         ProducerClue::NotExamined => {
             " They may be the same producers: to find out, add --since TIME.".into()
         }
@@ -147,16 +160,17 @@ pub(super) fn stop_using_old_counts(
     cause: OldCountCause,
 ) -> Instruction {
     let counts = old_counts.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+    let noun = if old_counts == [1] { "partition" } else { "partitions" };
     let summary = match cause {
         OldCountCause::StaleProducer => {
-            format!("make each producer that assumes {counts} partitions use {current_count}")
+            format!("make each producer that assumes {counts} {noun} use {current_count}")
         }
         OldCountCause::Growth => {
-            format!("make sure that no producer still assumes {counts} partitions")
+            format!("make sure that no producer still assumes {counts} {noun}")
         }
     };
     // A few records fit several counts, so the producer may use a count that is not listed.
-    let counts = format!("{counts} partitions, or any count other than {current_count}");
+    let counts = format!("{counts} {noun}, or any count other than {current_count}");
     Instruction::new(if cause == OldCountCause::StaleProducer {
         format!("Fix each producer that assumes {counts}. Check its code and its configuration.")
     } else {

@@ -17,15 +17,13 @@ use super::candidates::{ComponentFit, MixtureFit};
 use super::coincidence::is_rivaled_by_custom_hash;
 use super::mixture_key_part::find_key_part_component;
 use super::observation::{MAX_SAMPLE_SIZE, Observation, stratified_sample};
-use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE, MAX_RARE_P_VALUE};
+use super::p_value_limits::{MAX_P_VALUE, MAX_RARE_P_VALUE};
 use super::search_space::{
     MAX_TESTED_COUNTS, ScoredHypothesis, find_best_hypothesis, is_explained_by_smaller_count,
     rank_hypotheses, whole_key_hypotheses,
 };
 use super::significance::{exact_fit_p_value, partial_fit_p_value};
 use crate::key::Hypothesis;
-use crate::observed::KeyOccurrence;
-use crate::records::RecordMetadata;
 
 /// The most components that are searched for. Two partitioners in a topic that grew twice are six.
 pub(super) const MAX_COMPONENTS: usize = 6;
@@ -101,12 +99,6 @@ impl MixtureSearch<'_> {
     /// while the residual has at least `min_residual` observations.
     fn add_significant_components(&mut self, min_residual: usize) {
         while self.residual.len() >= min_residual && self.components.len() < MAX_COMPONENTS {
-            if let Some(component) = self.find_single_partition_component() {
-                self.components.push(component);
-                self.residual.clear();
-                return;
-            }
-
             let sample = stratified_sample(&self.residual);
             let fit = self.find_ranked_fit(&sample).or_else(|| self.find_key_part_fit(&sample));
             let Some(fit) = fit else { return };
@@ -124,34 +116,6 @@ impl MixtureSearch<'_> {
         self.residual = residual;
         ties.retain(|tie| has_same_form_and_count(tie, &hypothesis) && tie.explains_all(&members));
         self.components.push(ComponentFit::new(hypothesis, &ties, &members));
-    }
-
-    /// Returns a component for the time when the topic had a single partition.
-    ///
-    /// Every rule fits one partition, so the ranking cannot find this component. It is accepted if
-    /// another component was already found, and the entire residual is on partition 0, is too large
-    /// to be there by chance, and was written before any other partition had records. It gets the
-    /// first component's rule.
-    fn find_single_partition_component(&self) -> Option<ComponentFit> {
-        let first = self.components.first()?.hypothesis;
-        let p_value = f64::from(first.partition_count.get()).powf(-(self.residual.len() as f64));
-        let is_on_partition_zero =
-            self.residual.iter().all(|observation| observation.partition == 0);
-        if p_value > MAX_COMPONENT_P_VALUE || !is_on_partition_zero {
-            return None;
-        }
-
-        let mut on_other_partitions = self.observations.to_vec();
-        on_other_partitions.retain(|observation| observation.partition > 0);
-        let residual_end = timestamps(&self.residual, KeyOccurrence::last)?.into_iter().max()?;
-        let others_start =
-            timestamps(&on_other_partitions, KeyOccurrence::first)?.into_iter().min()?;
-        if residual_end > others_start {
-            return None;
-        }
-
-        let hypothesis = first.with_count(PartitionCount::new(1)?);
-        Some(ComponentFit::new(hypothesis, &[hypothesis], &self.residual))
     }
 
     /// Ranks all rules, hashed forms and counts on a `sample` of the residual, and returns the
@@ -376,17 +340,4 @@ fn is_significantly_better(
 
 fn has_same_form_and_count(left: &Hypothesis, right: &Hypothesis) -> bool {
     left.form == right.form && left.partition_count == right.partition_count
-}
-
-/// Returns the timestamp of the record that `select_record` picks from each occurrence, or `None`
-/// if any of those records has no timestamp.
-fn timestamps(
-    observations: &[&Observation<'_>],
-    select_record: fn(&KeyOccurrence) -> RecordMetadata,
-) -> Option<Vec<i64>> {
-    observations
-        .iter()
-        .flat_map(|observation| &observation.occurrences)
-        .map(|occurrence| select_record(occurrence).timestamp)
-        .collect()
 }

@@ -62,6 +62,7 @@ mod residual;
 mod result;
 mod search_space;
 mod significance;
+mod single_partition;
 mod small_mixture;
 mod timeline;
 mod tool;

@@ -32,6 +32,7 @@ use super::search_space::{
     whole_key_hypotheses,
 };
 use super::significance::{count_distinct_predictions, exact_fit_p_value, test_key_groups};
+use super::single_partition::find_growth_from_one;
 use super::small_mixture::find_two_producers;
 use super::verdict::Verdict;
 use crate::forms::InternalKeyLayout;
@@ -206,7 +207,10 @@ impl ModelSelector<'_> {
     fn fit_mixture(&mut self) {
         let observations = self.observations;
         let partition_count = self.inference.partition_count;
-        let mixture = find_mixture(observations, self.key_sample, partition_count);
+        let growth = find_growth_from_one(observations, self.key_sample, partition_count);
+        let has_begun_on_zero = growth.is_some();
+        let mixture =
+            growth.unwrap_or_else(|| find_mixture(observations, self.key_sample, partition_count));
         let hypotheses: Vec<_> = mixture.components.iter().map(|fit| fit.hypothesis).collect();
         self.inference.p_value = mixture.p_value;
         self.set_components(mixture.components);
@@ -217,7 +221,15 @@ impl ModelSelector<'_> {
             .key_sample
             .filter(|sample| sample.len() >= MAX_SAMPLE_SIZE)
             .unwrap_or(observations);
-        if is_coincidental_mixture(&hypotheses, uniform, partition_count, unexplained_share) {
+        // Records that no key has placed say nothing against the rules that explain all others.
+        let is_residual_on_zero = has_begun_on_zero
+            && observations.iter().all(|observation| {
+                observation.partition == 0
+                    || hypotheses.iter().any(|known| known.explains(observation))
+            });
+        if !is_residual_on_zero
+            && is_coincidental_mixture(&hypotheses, uniform, partition_count, unexplained_share)
+        {
             self.discard_components(&hypotheses);
         }
 

@@ -11,6 +11,7 @@ use super::observation::{HashedKeys, MAX_SAMPLE_SIZE, Observation, group_by_key,
 use super::proposals::propose_rules;
 use super::residual::{Residual, find_possible_key_part};
 use super::result::Inference;
+use super::single_partition::may_have_grown_from_one;
 use super::tool::Tool;
 use super::verdict::Verdict;
 use crate::limits::MAX_HASHED_BYTES;
@@ -133,6 +134,11 @@ fn run_steps(
             inference.partition_count,
         );
     }
+    inference.may_have_grown_from_one = may_have_grown_from_one(&inference, &observations);
+    // The keys are not ignored if they decide every partition but the first.
+    if inference.may_have_grown_from_one && inference.verdict == Verdict::KeysIgnored {
+        inference.verdict = Verdict::None;
+    }
     inference.upgrade = Upgrade::find(&inference.components);
     inference.tool = Tool::find(inference.verdict, observed, &observations);
     inference.discard_doubtful_count_changes(observed);
@@ -182,5 +188,6 @@ fn new_inference(observed: &ObservedTopic, observations: &[&Observation<'_>]) ->
         observation_window: observed.observation_window(),
         residual: Residual::default(),
         is_growth_ambiguous: false,
+        may_have_grown_from_one: false,
     }
 }

@@ -129,7 +129,7 @@ pub(super) fn find_possible_key_part(
 /// Finds a common rule that explains all `unexplained` observations with a significant p-value.
 ///
 /// Only the few common rules are tested, so this needs fewer keys than a component does.
-fn find_probable_rule(
+pub(super) fn find_probable_rule(
     unexplained: &[&Observation<'_>],
     partition_count: PartitionCount,
 ) -> Option<&'static Rule> {

@@ -79,6 +79,8 @@ pub(crate) struct Inference {
     /// Whether compaction has removed the records that would tell added partitions from a producer
     /// with a stale partition count.
     pub(crate) is_growth_ambiguous: bool,
+    /// Whether growth from one partition would explain the residual, but is not proven.
+    pub(crate) may_have_grown_from_one: bool,
 }
 
 impl Inference {

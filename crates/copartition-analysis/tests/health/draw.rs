@@ -63,6 +63,15 @@ pub(crate) fn history(seed: u64) -> History {
         1 | 2 => use_c_key_forms(&mut history),
         _ => {}
     }
+
+    // One partition is Kafka's default. If such a topic grew only today, it would have the records
+    // of a producer that always chooses partition 0.
+    if let Some(first_growth) = history.earlier_growth.as_mut().or(history.growth.as_mut())
+        && first_growth.day < TODAY
+        && rng.u32(0..4) == 0
+    {
+        first_growth.old_count = 1;
+    }
     history
 }
 

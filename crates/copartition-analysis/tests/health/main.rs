@@ -21,7 +21,8 @@
 //!   histories.
 //! - `first_screen` checks the short form of the reports.
 //! - `procedure` checks the order of the repair steps.
-//! - `advice`, `causes`, `details`, `expected_partitioner` and `tenants` check single scenarios.
+//! - `advice`, `causes`, `details`, `expected_partitioner`, `single_partition` and `tenants` check
+//!   single scenarios.
 
 mod advice;
 mod advice_promises;
@@ -44,6 +45,7 @@ mod sampling_promises;
 mod scale;
 mod second_topic;
 mod simulation;
+mod single_partition;
 mod step;
 mod support;
 mod tenants;

@@ -17,7 +17,7 @@ use crate::inference::{Inference, Part, Verdict, partitioner_name_for_rule};
 use crate::key::{HashedForm, Hypothesis};
 use crate::observed::ObservedTopic;
 use crate::questions::identify::Identified;
-use crate::report::format_percent;
+use crate::report::{format_partition_count, format_percent};
 
 /// One of two compared topics. If its keys were unwrapped, the accessors describe the inner keys.
 pub(super) struct ComparedSide<'a> {
@@ -206,7 +206,7 @@ fn describe_component(component: &Part, inference: &Inference) -> String {
         text += &format!(" applied to {}", component.hashed_form.description());
     }
     if component.partition_count != inference.partition_count {
-        text += &format!(" with {} partitions", component.partition_count.get());
+        text += &format!(" with {}", format_partition_count(component.partition_count.get()));
     }
     if inference.verdict == Verdict::Mixture {
         text += &format!(" {}", format_percent(component.share));

@@ -14,7 +14,7 @@ use crate::inference::{Inference, LogPosition, Part, describe_rule};
 use crate::key::HashedForm;
 use crate::report::{
     MAX_SHOWN_PARTITIONS, Report, ReportBlock, StackedBarChart, Table, TableColumn, TableRow,
-    format_optional_number, format_time, truncate_for_display,
+    format_optional_number, format_partition_count, format_time, truncate_for_display,
 };
 
 /// The maximum number of labels, such as hours or services, in the chart. JSON has all of them.
@@ -40,7 +40,7 @@ pub(super) fn describe_component_rule(
     let count_suffix = if component.partition_count == inference.partition_count {
         String::new()
     } else {
-        format!(", {} partitions", component.partition_count.get())
+        format!(", {}", format_partition_count(component.partition_count.get()))
     };
     format!("{}{form_suffix}{count_suffix}", rule.name())
 }

@@ -273,7 +273,7 @@ impl Identified {
         }
 
         match inference.verdict {
-            Verdict::None => {
+            Verdict::None if !inference.may_have_grown_from_one => {
                 let possible_causes = match inference.possible_key_part_rule {
                     Some(rule) => describe_possible_key_part(rule),
                     None => {

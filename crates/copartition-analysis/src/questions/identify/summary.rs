@@ -17,7 +17,7 @@ use crate::inference::{
 };
 use crate::key::HashedForm;
 use crate::observed::ObservedTopic;
-use crate::report::{format_key_count, format_percent};
+use crate::report::{format_key_count, format_partition_count, format_percent};
 
 /// Above this p-value, the sentence calls a fit a probable coincidence instead of giving the odds.
 const MAX_QUOTED_P_VALUE: f64 = 0.5;
@@ -48,7 +48,7 @@ pub(crate) fn describe_wrong_records(inference: &Inference, observed: &ObservedT
     }
 
     let components = inference.components.iter().map(|component| {
-        let count = format!(" with {} partitions", component.partition_count.get());
+        let count = format!(" with {}", format_partition_count(component.partition_count.get()));
         let count =
             if component.partition_count == inference.partition_count { "" } else { &count };
         format!(
@@ -101,6 +101,13 @@ impl Inference {
                 format!("{verdict}; {formula} gives the same partitions")
             }
             Some(ByHand { formula, .. }) => format!("{verdict}: {formula}"),
+            None if self.may_have_grown_from_one => {
+                let reason = if self.period().is_none() { "without timestamps, " } else { "" };
+                format!(
+                    "{verdict}; {reason}cannot tell whether the topic grew from 1 partition or a \
+                     producer chooses partition 0"
+                )
+            }
             None => verdict,
         }
     }
@@ -218,7 +225,7 @@ impl Inference {
 
         let enough = min_keys_for_even_mixture(self.partition_count);
         let may_be_mixture = (2..enough).contains(&(self.key_count as u64));
-        if may_be_mixture {
+        if may_be_mixture && !self.may_have_grown_from_one {
             format!(
                 "{text}; if two partitioners wrote this topic, about {enough} keys are needed to \
                  identify them"

@@ -8,6 +8,7 @@ use crate::health::ScanFinding;
 use crate::inference::{Inference, Verdict};
 use crate::observed::Span;
 use crate::questions::identify::Identified;
+use crate::report::format_partition_count;
 
 /// Describes what the records show about the topic's worst finding. It starts from the headline of
 /// `identify`, and replaces or extends it where the headline would not explain `finding`.
@@ -74,7 +75,7 @@ pub(super) fn list_producers(identified: &Identified) -> Vec<TopicWriter> {
     for component in &inference.components {
         let mut name = component.describe_clients_and_form();
         if component.partition_count != inference.partition_count {
-            name += &format!(", {} partitions", component.partition_count.get());
+            name += &format!(", {}", format_partition_count(component.partition_count.get()));
         }
         let period = if inference.verdict == Verdict::Mixture {
             component.period()

@@ -61,7 +61,12 @@ impl VerifyAnalysis {
         };
         let elsewhere = misplaced_inference.map(|inference| {
             let fixes = Advice::new(misplaced, &inference, &Health::default()).fixes;
-            Identification::new(&inference, describe_wrong_records(&inference, misplaced), fixes)
+            let sentence = if diagnosis.is_some_and(|topic| self.are_from_one_partition(topic)) {
+                "the misplaced records are from the time when the topic had 1 partition".into()
+            } else {
+                describe_wrong_records(&inference, misplaced)
+            };
+            Identification::new(&inference, sentence, fixes)
         });
 
         let top = self.options.top.unwrap_or(defaults::TOP);
@@ -218,7 +223,11 @@ impl VerifyAnalysis {
         // If a time in the history is slightly off, too few records are wrong to infer their
         // partitioner. So the inference of the whole topic is used instead.
         let is_time_inexact = self.has_inexact_change_time(&diagnosis.inference);
-        let cause = if is_time_inexact { &diagnosis.inference } else { misplaced_inference };
+        let cause = if is_time_inexact || self.are_from_one_partition(diagnosis) {
+            &diagnosis.inference
+        } else {
+            misplaced_inference
+        };
 
         let suggested_counts = if allows_stale_count {
             Some(self.totals.partitions.clone())
@@ -228,7 +237,7 @@ impl VerifyAnalysis {
         } else if is_time_inexact {
             Some(diagnosis.inference.partition_counts())
         } else {
-            self.extend_partition_counts(misplaced_inference)
+            self.extend_partition_counts(cause)
         };
 
         let sole_partitioner = find_sole_partitioner(diagnosis, cause, self.totals.partitioner);
@@ -247,6 +256,14 @@ impl VerifyAnalysis {
             optional_change_note: self.explain_optional_change(diagnosis, &advice),
             advice,
         }
+    }
+
+    /// Returns whether the topic grew from one partition, and all wrong records are on that one.
+    /// By themselves, they would look like those of a producer that ignores the keys.
+    fn are_from_one_partition(&self, diagnosis: &Diagnosis) -> bool {
+        let mut misplaced = self.misplaced.representatives_with_empty_key();
+        diagnosis.inference.partition_counts().contains(&1)
+            && misplaced.all(|(_, occurrence)| occurrence.partition == 0)
     }
 
     /// Returns whether the wrong records only show that a time in the history is slightly off.

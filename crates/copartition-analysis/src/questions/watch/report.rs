@@ -13,7 +13,8 @@ use crate::health::{CheckCommand, FindingKind};
 use crate::inference::{Inference, Part};
 use crate::questions::verify::Mismatch;
 use crate::report::{
-    InputContext, Report, ReportBlock, Severity, TableColumn, TableRow, format_time,
+    InputContext, Report, ReportBlock, Severity, TableColumn, TableRow, format_partition_count,
+    format_time,
 };
 use crate::status::Status;
 
@@ -32,7 +33,7 @@ impl WatchFinding {
         let count_suffix = if component.partition_count == inference.partition_count {
             String::new()
         } else {
-            format!(" with {} partitions", component.partition_count.get())
+            format!(" with {}", format_partition_count(component.partition_count.get()))
         };
         Self {
             sentence: format!(

@@ -1,0 +1,98 @@
+//! Recognizes a topic that grew from one partition, which is Kafka's default count.
+//!
+//! Every rule fits one partition, so the search in `mixture` cannot find the records from that
+//! time, and they can drown the later ones. A producer that always names partition 0 leaves the
+//! same records, so only timestamps can tell the two causes apart.
+//!
+//! The [glossary](crate#glossary) defines *observation* and *component*.
+
+use copartition::PartitionCount;
+
+use super::candidates::{ComponentFit, MixtureFit};
+use super::growth::MAX_METADATA_REFRESH_MILLIS;
+use super::mixture::{MAX_COMPONENTS, find_mixture};
+use super::observation::{Observation, combined_activity};
+use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE};
+use super::residual::find_probable_rule;
+use super::result::Inference;
+
+/// Returns the components of a topic that grew from one partition, or `None` if the timestamps do
+/// not show that. The arguments are those of [`find_mixture`].
+///
+/// Too many keys for chance must be on partition 0 before any other partition has records. They
+/// become a component with the count 1, unless keys are still misplaced there after a metadata
+/// refresh. If the other partitions begin at noon, that may continue until 12:05. If it continues
+/// until 13:00, a producer chooses partition 0, and all misplaced records stay unexplained.
+pub(super) fn find_growth_from_one(
+    observations: &[&Observation<'_>],
+    key_sample: Option<&[&Observation<'_>]>,
+    partition_count: PartitionCount,
+) -> Option<MixtureFit> {
+    let (mut on_zero, on_others): (Vec<_>, Vec<_>) =
+        observations.iter().copied().partition(|observation| observation.partition == 0);
+    let grown = combined_activity(&on_others)?.period;
+    if early_keys_p_value(&on_zero, grown.first, partition_count) > MAX_COMPONENT_P_VALUE {
+        return None;
+    }
+
+    // In a short dump, a producer that never stops would otherwise pass for a slow refresh.
+    let max_overlap = MAX_METADATA_REFRESH_MILLIS.min(grown.length() / 2);
+    let refreshed_at = grown.first.saturating_add(max_overlap);
+    let is_after_growth = |observation: &&Observation<'_>| {
+        observation.partition > 0
+            || observation.period().is_none_or(|period| period.last > refreshed_at)
+    };
+    let later: Vec<_> = observations.iter().copied().filter(is_after_growth).collect();
+    let later_sample: Option<Vec<_>> =
+        key_sample.map(|sample| sample.iter().copied().filter(is_after_growth).collect());
+    let mut mixture = find_mixture(&later, later_sample.as_deref(), partition_count);
+
+    let main = mixture.components.first()?.hypothesis;
+    let is_explained = |observation: &&Observation<'_>| {
+        mixture.components.iter().any(|component| component.hypothesis.explains(observation))
+    };
+    on_zero.retain(|observation| !is_explained(observation));
+    if mixture.components.len() == MAX_COMPONENTS
+        || early_keys_p_value(&on_zero, grown.first, main.partition_count) > MAX_COMPONENT_P_VALUE
+    {
+        return None;
+    }
+    if on_zero.iter().any(is_after_growth) {
+        return on_others.iter().all(is_explained).then_some(mixture);
+    }
+
+    let hypothesis = main.with_count(PartitionCount::new(1)?);
+    mixture.components.push(ComponentFit::new(hypothesis, &[hypothesis], &on_zero));
+    Some(mixture)
+}
+
+/// Returns the probability that the keys which began before `time` are all on partition 0 by chance.
+fn early_keys_p_value(on_zero: &[&Observation<'_>], time: i64, count: PartitionCount) -> f64 {
+    let periods = on_zero.iter().filter_map(|observation| observation.period());
+    let early_keys = periods.filter(|period| period.first < time).count();
+    f64::from(count.get()).powf(-(early_keys as f64))
+}
+
+/// Returns whether growth from one partition is a possible cause that the records do not prove.
+///
+/// A rule must fit all records outside partition 0. If there are timestamps, partition 0 must also
+/// have begun first, and the inference must have found nothing else.
+pub(super) fn may_have_grown_from_one(
+    inference: &Inference,
+    observations: &[&Observation<'_>],
+) -> bool {
+    if inference.unexplained_share == 0.0 {
+        return false;
+    }
+    if !inference.components.is_empty() {
+        return inference.period().is_none() && inference.residual.only_partition == Some(0);
+    }
+
+    let count = inference.partition_count;
+    let (on_zero, on_others): (Vec<_>, Vec<_>) =
+        observations.iter().copied().partition(|observation| observation.partition == 0);
+    find_probable_rule(&on_others, count).is_some()
+        && combined_activity(&on_others).is_none_or(|grown| {
+            early_keys_p_value(&on_zero, grown.period.first, count) <= MAX_P_VALUE
+        })
+}
