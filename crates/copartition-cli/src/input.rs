@@ -87,7 +87,7 @@ impl InputArgs {
             if !self.files.is_empty() {
                 return Err(files_only_error("FILE"));
             }
-            if let Some(flag) = self.file.first_specified_flag() {
+            if let Some(flag) = self.file.specified_flags().next() {
                 return Err(files_only_error(flag));
             }
         }
@@ -106,6 +106,11 @@ impl InputArgs {
     /// Returns whether the arguments name a file or a live topic.
     pub(crate) fn is_specified(&self) -> bool {
         self.live.is_specified() || !self.files.is_empty()
+    }
+
+    /// Returns the flags that are set and say how to read a file.
+    pub(crate) fn file_flags(&self) -> Vec<&'static str> {
+        self.file.specified_flags().collect()
     }
 
     /// Returns whether the input is a live topic.

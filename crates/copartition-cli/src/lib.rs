@@ -57,6 +57,7 @@ mod split_keys;
 mod spread;
 mod stderr;
 mod tombstones;
+mod unused_flags;
 mod verify;
 mod watch;
 mod where_key;
@@ -119,6 +120,7 @@ fn execute(cli: &Cli, matches: &ArgMatches, argv: &[OsString], output: &mut Outp
         schemas.open(key_subjects(sub_matches), || read_registry_properties(sub_matches))?;
     }
 
+    unused_flags::print_notes(&cli.command, matches);
     let exit_code = dispatch(&cli.command, output)?;
     output.flush()?;
     Ok(exit_code)

@@ -123,6 +123,13 @@ pub(crate) fn print_help_or_usage_error(mut error: clap::Error, argv: &[OsString
 
 /// Adds, replaces or removes the tips in a usage error.
 fn improve_tips(error: &mut clap::Error, argv: &[OsString]) {
+    // The libraries call this function `partition`, for which clap would suggest `partitioners`.
+    if let Some(ContextValue::String(command)) = error.get(ContextKind::InvalidSubcommand)
+        && matches!(command.as_str(), "partition" | "partitions")
+    {
+        error.insert(ContextKind::SuggestedSubcommand, ContextValue::String("where".into()));
+    }
+
     let tips = match error.get(ContextKind::InvalidArg).cloned() {
         Some(ContextValue::Strings(missing)) => tips_for_missing_flags(&missing, argv),
         Some(ContextValue::String(argument)) if error.kind() == ErrorKind::UnknownArgument => {

@@ -135,9 +135,9 @@ impl FileArgs {
         arguments
     }
 
-    /// Returns the first of these flags that is set, for the error when the input is a live topic.
-    /// `--key-format` with its default value does not count.
-    pub(super) fn first_specified_flag(&self) -> Option<&'static str> {
+    /// Returns those of these flags that are set. `--key-format` with its default value does not
+    /// count.
+    pub(super) fn specified_flags(&self) -> impl Iterator<Item = &'static str> {
         [
             ("--input", self.input.is_some()),
             ("--key-field", !self.key_field.is_empty()),
@@ -154,7 +154,7 @@ impl FileArgs {
             ("--exact-bytes", self.exact_bytes),
         ]
         .into_iter()
-        .find_map(|(flag, is_set)| is_set.then_some(flag))
+        .filter_map(|(flag, is_set)| is_set.then_some(flag))
     }
 
     /// Opens the file at `path`, and passes its records to `consume`. Prints on stderr which format

@@ -121,7 +121,7 @@ impl MultipleInputArgs {
         let counts = self.partitions.iter().map(|count| parse_partition_count(count));
         let counts = counts.collect::<Result<Vec<_>, _>>()?;
         let has_files = specs.iter().any(|spec| matches!(spec, InputSpec::File(_)));
-        if !has_files && let Some(flag) = self.file.first_specified_flag() {
+        if !has_files && let Some(flag) = self.file.specified_flags().next() {
             return Err(files_only_error(flag));
         }
         let counts = match counts.as_slice() {
