@@ -600,7 +600,7 @@ export interface VerifyOptions extends KeyMemoryOptions {
   timestamps?: Longs | undefined
   /**
    * Ignores older records: a Date, a number as in `timestamps`, or text like
-   * `'2026-11-30T02:10:08Z'`. Every record then needs a timestamp.
+   * `'2026-11-30T02:10:08Z'`. Seconds may have a fraction. Every record then needs a timestamp.
    */
   since?: Date | number | bigint | string | undefined
   /** The partition counts that the topic had, the oldest first: `'12,24@TIME'`. */
@@ -655,7 +655,10 @@ export function verify(
 export interface SpreadOptions extends KeyMemoryOptions {
   /** As in {@link Columns}. */
   keyFormat?: KeyFormat | undefined
-  /** The partition that each record is on. If it is not known, the partitioner decides. */
+  /**
+   * The partition that each record is on. It overrides the partitioner, so leave it out to see the
+   * load that the partitioner would give. `explicitRecords` counts the records that had one.
+   */
   observed?: Numbers | undefined
   /** As in {@link Columns}. */
   weights?: Numbers | undefined

@@ -16,7 +16,7 @@ const native = require('#native')
 const deprecated = require('./deprecated.cjs')
 const { document } = require('./document.cjs')
 const { copyRecord, isBytes, list } = require('./list.cjs')
-const { isObject, withoutStrayFormat } = require('./options.cjs')
+const { PLAN_ARGUMENT, isObject, withoutStrayFormat } = require('./options.cjs')
 
 /** @typedef {(...args: any[]) => any} AnalysisFunction `index.d.ts` has the exact types. */
 
@@ -79,6 +79,7 @@ function compare(topics, options) {
 
 /** @type {AnalysisFunction} */
 function plan(options) {
+  if (typeof options === 'number') native.refuseArgument('options', PLAN_ARGUMENT, options)
   return document(analysis.plan(list, options))
 }
 

@@ -9,6 +9,11 @@
 
 const native = require('#native')
 
+const EXPECTED_AFTER_KEY =
+  'left out: only partition(key, count, name, options) takes a count and a name with the key'
+
+const PLAN_ARGUMENT = 'one object, as in plan({ partitions: 6, to: 8, keys })'
+
 /**
  * @param {unknown} value
  * @returns {value is object}
@@ -43,12 +48,11 @@ function isCallback(value, position, collection) {
  * @param {unknown} argument
  * @param {unknown} nextArgument
  * @param {unknown} firstArgument The first argument of the call.
+ * @param {string} expected What the error says that the following argument must be.
  */
-function isMeantAsOptions(argument, nextArgument, firstArgument) {
+function isMeantAsOptions(argument, nextArgument, firstArgument, expected) {
   if (isCallback(firstArgument, argument, nextArgument)) return false
   if (isObject(nextArgument) || typeof nextArgument === 'string') {
-    const expected =
-      'left out: only partition(key, count, name, options) takes a count and a name with the key'
     native.refuseArgument('the last argument', expected, nextArgument)
   }
 
@@ -67,7 +71,9 @@ function isMeantAsOptions(argument, nextArgument, firstArgument) {
  * @param {unknown} [nextArgument] The argument after the options.
  */
 const formatted = (key, options, nextArgument) =>
-  isMeantAsOptions(options, nextArgument, key) ? native.formattedKey(key, options) : key
+  isMeantAsOptions(options, nextArgument, key, EXPECTED_AFTER_KEY)
+    ? native.formattedKey(key, options)
+    : key
 
 /**
  * Throws if a function got options after its last parameter.
@@ -78,8 +84,9 @@ const formatted = (key, options, nextArgument) =>
  * @param {unknown} [firstArgument] The first argument of the call.
  */
 function refuseOptions(functionName, extraArgument, nextArgument, firstArgument) {
-  if (isMeantAsOptions(extraArgument, nextArgument, firstArgument)) {
-    const expected = `left out here, since ${functionName} takes no further argument`
+  const parameters = functionName === 'plan' ? PLAN_ARGUMENT : 'no further argument'
+  const expected = `left out here, since ${functionName} takes ${parameters}`
+  if (isMeantAsOptions(extraArgument, nextArgument, firstArgument, expected)) {
     native.refuseArgument('options', expected, extraArgument)
   }
 }
@@ -130,6 +137,7 @@ function withoutStrayFormat(object, allowedName) {
 }
 
 module.exports = {
+  PLAN_ARGUMENT,
   formatted,
   isCallback,
   isObject,

@@ -131,6 +131,15 @@ test("every answer is the same as the command's document", () => {
   assert.equal(new Set(cases.map((it) => it.function)).size, 11)
 })
 
+test('since may be seconds or milliseconds with a fraction', () => {
+  const timestamps = [1796004608249, 1796004608250, 1796004608251]
+  const check = (since) => verify(['a', 'b', 'c'], [0, 0, 0], 6, { timestamps, since })
+  for (const since of [1796004608.25, 1796004608250.5, '1796004608.25']) {
+    assert.equal(check(since).olderRecords, 1)
+  }
+  for (const since of [1.5, NaN, Infinity]) assert.throws(() => check(since), /since as a number/)
+})
+
 test('since is an error for rows of kcat -J, until their times are passed', () => {
   const rows = keys.map((key, at) => ({ key, partition: (java[at] + 1) % 12, ts: Date.now() }))
   const message = /a record has no timestamp.*in the option timestamps/
@@ -374,6 +383,8 @@ test('the error for an invalid value has its index', () => {
     [() => compare([topic, 5]), 'key_type', 'topics[1] must be an object, got number'],
     [() => compare([{ ...topic, name: 5 }, topic]), 'key_type', /^topics\[0\]\.name must be/],
     [() => compare([topic, { ...topic, keys: [5] }]), 'key_type', /^orders\.keys\[0\] must be/],
+    [() => plan(6, 8), 'key_type', /one object, as in plan\(\{ partitions: 6, to: 8, keys \}\)/],
+    [() => plan(6, 8, { keys: ['a'] }), 'key_type', /since plan takes one object, as in plan\(/],
     [() => plan(), 'partition_count', /got undefined$/],
     [() => plan({ partitions: 6, to: 0 }), 'partition_count', /got 0$/],
     [() => plan({ partitions: 6, to: 8, weights: [1] }), 'key_type', /^keys must be an iterable, got undefined$/],

@@ -115,7 +115,7 @@ test('a key whose bytes would have to be guessed is a key_type', () => {
     [Symbol('a'), 'symbol'],
     [() => 'a', 'function'],
     [{}, object],
-    [['a'], object],
+    [['a'], `object: for many keys, use new Partitioner(name, count).partitionBatch(keys). If the array is one key, ${ofValue}`],
     [new String('a'), object],
     [new Date(0), `object: ${ofValue}, such as key.toISOString()`],
     [new Proxy(new Uint8Array(1), {}), object],

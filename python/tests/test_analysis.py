@@ -271,6 +271,23 @@ def test_numbers_are_keys_in_the_format_that_is_said() -> None:
         copartition.spread(["a"], 12, key_format="Long")  # type: ignore[arg-type]
 
 
+def test_since_may_have_a_fraction() -> None:
+    keys, times = ["a", "b", "c"], [1_796_004_608_249, 1_796_004_608_250, 1_796_004_608_251]
+    for since in (1_796_004_608.25, 1_796_004_608_250.5):
+        assert copartition.verify(keys, [0] * 3, 6, timestamps=times, since=since).older_records == 1
+    for since in (1.5, 999_999_999.5, 1e10, float("nan"), float("inf")):
+        with pytest.raises(TypeError, match="since"):
+            copartition.verify(keys, [0] * 3, 6, timestamps=times, since=since)
+
+
+def test_spread_says_that_observed_overrides_the_partitioner() -> None:
+    keys = [f"shop:{number}" for number in range(120)]
+    recorded = copartition.spread(keys, 6, "java+before=:", observed=list(range(6)) * 20)
+    assert str(recorded).startswith("by the recorded partitions, not by 'java+before=:', the load is even")
+    assert "keys without their partitions" in " ".join(recorded.report.split())
+    assert str(copartition.spread(keys, 6, "java+before=:")).startswith("all records are on partition")
+
+
 def test_since_is_a_point_in_time() -> None:
     at = datetime(2026, 11, 30, 2, 10, 8, tzinfo=timezone(timedelta(hours=2)))
     milliseconds = 1_796_004_608_000 - 2 * 3_600_000

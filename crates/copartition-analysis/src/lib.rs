@@ -103,8 +103,8 @@ pub use analysis::Analysis;
 pub use answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 pub use arguments::{
     MemorySize, MismatchLimit, PartitionCountPeriod, check_period, epoch_to_millis,
-    format_timestamp, parse_timestamp, parse_timestamp_or_age, parse_unsigned, set_clock,
-    zero_fraction_separator,
+    format_timestamp, fractional_epoch_to_millis, parse_timestamp, parse_timestamp_or_age,
+    parse_unsigned, set_clock, zero_fraction_separator,
 };
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,

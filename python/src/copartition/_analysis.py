@@ -183,7 +183,7 @@ def verify(
     weights: Numbers | None = None,
     timestamps: Numbers | None = None,
     offsets: Numbers | None = None,
-    since: SupportsIndex | str | datetime | None = None,
+    since: SupportsIndex | float | str | datetime | None = None,
     history: str | None = None,
     only: Iterable[Key] | None = None,
     max_mismatch: SupportsIndex | str = 0,
@@ -195,7 +195,7 @@ def verify(
 
     `passed` is `True`, `False`, or `None` if too few keys were checked or text keys seem to need a
     `key_format`. `since` ignores older records, so each record needs one of the `timestamps`. It
-    is a `datetime` with a time zone, a number like those of `timestamps`, or text like
+    is a `datetime` with a time zone, `time.time()`, a number as in `timestamps`, or text like
     `'2026-11-30T02:10:08Z'`. `key_format` and `weights` are as for `identify`. `history` has the
     partition counts that the topic had, the oldest first: `'12,24@TIME'`. `only` are the keys to
     check; default all. `max_mismatch` is how many records may be on a wrong partition: a number, or
@@ -308,8 +308,9 @@ def spread(
 ) -> Spread:
     """Counts how records spread over partitions, and explains why.
 
-    A record is counted on its `observed` partition, or else where its key goes. `unassigned` is how
-    to count the others: `'apart'`, `'round-robin'`, `'sticky:RECORDS_PER_BATCH'` or
+    A record is counted on its `observed` partition, or else where `partitioner` puts its key. So
+    leave out `observed` to see the load that `partitioner` would give. `unassigned` is how to count
+    records without a partition: `'apart'`, `'round-robin'`, `'sticky:RECORDS_PER_BATCH'` or
     `'builtin:BYTES'`, with `seed` for random choices. The `top` busiest keys are listed.
     `key_format` and `key_memory` are as for `identify`.
 

@@ -12,7 +12,7 @@ pub use integer::{parse_unsigned, zero_fraction_separator};
 pub use memory_size::MemorySize;
 pub use mismatch_limit::MismatchLimit;
 pub use time::{
-    check_period, epoch_to_millis, format_timestamp, parse_timestamp, parse_timestamp_or_age,
-    set_clock,
+    check_period, epoch_to_millis, format_timestamp, fractional_epoch_to_millis, parse_timestamp,
+    parse_timestamp_or_age, set_clock,
 };
 pub(crate) use time::{is_before, now_millis};

@@ -13,7 +13,7 @@ const MILLIS_PER_DAY: i64 = 86_400_000;
 
 /// Parses a time option, and returns milliseconds since 1970. The text is an age, such as `90s`,
 /// `30m`, `1h` or `2d` before now, a date that [`parse_timestamp`] accepts, or an integer in
-/// any unit of [`epoch_to_millis`].
+/// any unit of [`epoch_to_millis`]. Seconds and milliseconds may have a fraction.
 ///
 /// # Errors
 ///
@@ -24,11 +24,15 @@ const MILLIS_PER_DAY: i64 = 86_400_000;
 ///
 /// assert!(parse_timestamp_or_age("1h")? < parse_timestamp_or_age("1m")?);
 /// assert_eq!(parse_timestamp_or_age("1796004608")?, 1_796_004_608_000);
+/// assert_eq!(parse_timestamp_or_age("1796004608.25")?, 1_796_004_608_250);
 /// # Ok::<(), copartition_analysis::Error>(())
 /// ```
 pub fn parse_timestamp_or_age(text: &str) -> Result<i64, Error> {
     if let Some(age) = parse_age_millis(text) {
         return Ok(now_millis() - age);
+    }
+    if let Some(time) = text.parse().ok().and_then(fractional_epoch_to_millis) {
+        return Ok(time);
     }
     let Ok(time) = parse_timestamp(text) else {
         return Err(Error::new(format_args!(
@@ -53,6 +57,20 @@ pub const fn epoch_to_millis(number: i64) -> i64 {
         1_000_000_000_000_000_000.. => number / 1_000_000,
         _ => number,
     }
+}
+
+/// Converts seconds (10 digits) or milliseconds (13 digits) since 1970 that may have a fraction to
+/// milliseconds, rounding down. Returns `None` for a number of any other size.
+pub fn fractional_epoch_to_millis(number: f64) -> Option<i64> {
+    let millis_per_unit = if (1e9..1e10).contains(&number) {
+        1000.0
+    } else if (1e12..1e13).contains(&number) {
+        1.0
+    } else {
+        return None;
+    };
+    // The nearest double may be a little below the written number.
+    Some((number * millis_per_unit + 0.001) as i64)
 }
 
 /// Returns whether a record's timestamp is before the time of an option.

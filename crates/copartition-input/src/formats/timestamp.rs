@@ -4,7 +4,7 @@
 //! spelling.
 
 use chrono::NaiveDate;
-use copartition_analysis::epoch_to_millis;
+use copartition_analysis::{epoch_to_millis, fractional_epoch_to_millis};
 
 use super::row::parse_digits;
 
@@ -98,15 +98,7 @@ fn parse_epoch_number(text: &[u8]) -> Option<i64> {
         return None;
     }
     let number: f64 = std::str::from_utf8(text).ok()?.replace(',', ".").parse().ok()?;
-    let millis_per_unit = if (1e9..1e10).contains(&number) {
-        1000.0
-    } else if (1e12..1e13).contains(&number) {
-        1.0
-    } else {
-        return None;
-    };
-    // The nearest double may be a little below the written number.
-    Some((number * millis_per_unit + 0.001) as i64)
+    fractional_epoch_to_millis(number)
 }
 
 /// Parses `20261130`, `20261130021008` and `20261130T021008Z`, in the years 2000 to 2099.

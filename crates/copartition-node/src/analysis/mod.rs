@@ -378,7 +378,7 @@ fn read_assigner(value: Value<'_>, name: &str) -> Result<SimulatedAssigner, Call
     Ok(SimulatedAssigner::parse_option(name, &text::read_string(value, name)?)?)
 }
 
-/// Reads a string or a `Date` as milliseconds since 1970. A number or a BigInt keeps its unit.
+/// Reads a string, a `Date`, a number or a BigInt as a time since 1970, whose size shows its unit.
 fn read_timestamp(value: Value<'_>, name: &str) -> Result<i64, CallError> {
     if let Some(text) = value.to_string_lossy()? {
         return Ok(analysis::parse_timestamp_or_age(&text)?);
@@ -387,6 +387,9 @@ fn read_timestamp(value: Value<'_>, name: &str) -> Result<i64, CallError> {
         && !milliseconds.is_nan()
     {
         return Ok(milliseconds as i64);
+    }
+    if let Some(time) = value.as_f64()?.and_then(analysis::fractional_epoch_to_millis) {
+        return Ok(time);
     }
 
     let expected = "a Date, milliseconds since 1970, or text like 2026-11-30T02:10:08Z";

@@ -36,6 +36,8 @@ const NUMBER_COLUMN_HINT: &str =
 
 const BOOLEAN_HINT: &str = "use key.boolean(true) for a Java Boolean, or String(true) for text";
 
+const BATCH_HINT: &str = "for many keys, use new Partitioner(name, count).partitionBatch(keys)";
+
 const SERIALIZE_HINT: &str = "pass the text or the bytes that your producer sends for it";
 
 /// The hint for a value that is not a string when the key format is `json`.
@@ -57,6 +59,12 @@ pub(crate) fn for_invalid_key(
     }
 
     let hint = match (format, name, value.value_type()?) {
+        (None, KeyName::Single, _) if object.is_array()? => {
+            format!("{BATCH_HINT}. If the array is one key, {SERIALIZE_HINT}")
+        }
+        (Some(format), KeyName::Single, _) if format != KeyFormat::Json && object.is_array()? => {
+            BATCH_HINT.into()
+        }
         (Some(KeyFormat::Json), _, _) => JSON_HINT.into(),
         (Some(format), _, _) => format!(
             "{SERIALIZE_HINT}, without keyFormat: '{}', which cannot convert this type",

@@ -9,7 +9,7 @@ use copartition::key::KeyFormat;
 use copartition::{ErrorId, PartitionCount, Resolved};
 use copartition_analysis::{self as analysis, MemorySize, MismatchLimit, SimulatedAssigner};
 use pyo3::prelude::*;
-use pyo3::types::{PyDict, PyString};
+use pyo3::types::{PyDict, PyFloat, PyString};
 
 use crate::columns::objects::iterate_argument;
 use crate::convert::argument::Argument;
@@ -83,13 +83,18 @@ pub(super) fn extract_count(value: &Bound<'_, PyAny>, name: &str) -> PyResult<us
 
 /// Extracts a point in time as a number since 1970.
 ///
-/// The value may be text in a form that the CLI accepts, an integer, which is not converted, or a
-/// `datetime` with a time zone.
+/// The value may be text in a form that the CLI accepts, an integer, which is not converted, a
+/// float such as `time.time()`, or a `datetime` with a time zone.
 pub(super) fn extract_timestamp(value: &Bound<'_, PyAny>, name: &str) -> PyResult<i64> {
     let py = value.py();
     if let Ok(text) = value.cast::<PyString>() {
         return analysis::parse_timestamp_or_age(text.to_str()?)
             .map_err(|error| input_error(py, &error));
+    }
+    if let Ok(number) = value.cast::<PyFloat>()
+        && let Some(time) = analysis::fractional_epoch_to_millis(number.value())
+    {
+        return Ok(time);
     }
 
     // Any object with a `timestamp` method counts as a `datetime`.
