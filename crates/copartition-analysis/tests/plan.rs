@@ -345,7 +345,7 @@ fn migration_steps(new_count: u32, configs: &[(&str, &str)]) -> TestResult<Strin
     }
     let mut plan = make_plan(&move_counter(("librdkafka", 12), ("java", new_count))?);
     plan.set_context(&context);
-    Ok(plan.totals.checklists[0].steps.join("\n"))
+    Ok(plan.totals.checklists.first().ok_or("no checklist")?.steps.join("\n"))
 }
 
 #[test]

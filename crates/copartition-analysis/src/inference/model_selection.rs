@@ -32,7 +32,7 @@ use super::search_space::{
     whole_key_hypotheses,
 };
 use super::significance::{count_distinct_predictions, exact_fit_p_value, test_key_groups};
-use super::single_partition::find_growth_from_one;
+use super::single_partition::{find_growth_from_one, find_small_growth_from_one};
 use super::small_mixture::find_two_producers;
 use super::verdict::Verdict;
 use crate::forms::InternalKeyLayout;
@@ -235,6 +235,7 @@ impl ModelSelector<'_> {
 
         if self.inference.components.is_empty()
             && let Some(mixture) = find_two_producers(observations, partition_count)
+                .or_else(|| find_small_growth_from_one(observations, partition_count))
         {
             self.set_components(mixture.components);
             self.inference.verdict = Verdict::Mixture;

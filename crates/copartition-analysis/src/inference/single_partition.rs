@@ -15,6 +15,9 @@ use super::observation::{Observation, combined_activity};
 use super::p_value_limits::{MAX_COMPONENT_P_VALUE, MAX_P_VALUE};
 use super::residual::find_probable_rule;
 use super::result::Inference;
+use super::search_space::common_hypotheses;
+use super::significance::{count_distinct_predictions, exact_fit_p_value};
+use crate::observed::Span;
 
 /// Returns the components of a topic that grew from one partition, or `None` if the timestamps do
 /// not show that. The arguments are those of [`find_mixture`].
@@ -35,13 +38,7 @@ pub(super) fn find_growth_from_one(
         return None;
     }
 
-    // In a short dump, a producer that never stops would otherwise pass for a slow refresh.
-    let max_overlap = MAX_METADATA_REFRESH_MILLIS.min(grown.length() / 2);
-    let refreshed_at = grown.first.saturating_add(max_overlap);
-    let is_after_growth = |observation: &&Observation<'_>| {
-        observation.partition > 0
-            || observation.period().is_none_or(|period| period.last > refreshed_at)
-    };
+    let is_after_growth = |observation: &&Observation<'_>| is_after_refresh(observation, grown);
     let later: Vec<_> = observations.iter().copied().filter(is_after_growth).collect();
     let later_sample: Option<Vec<_>> =
         key_sample.map(|sample| sample.iter().copied().filter(is_after_growth).collect());
@@ -64,6 +61,47 @@ pub(super) fn find_growth_from_one(
     let hypothesis = main.with_count(PartitionCount::new(1)?);
     mixture.components.push(ComponentFit::new(hypothesis, &[hypothesis], &on_zero));
     Some(mixture)
+}
+
+/// Works like [`find_growth_from_one`] for a topic with too few keys for a mixture.
+///
+/// As for a handover in `small_mixture`, a chance of 1 in 100 is enough if one common client
+/// explains every later record. With six partitions, six keys are accepted, and three are not.
+pub(super) fn find_small_growth_from_one(
+    observations: &[&Observation<'_>],
+    partition_count: PartitionCount,
+) -> Option<MixtureFit> {
+    let (mut on_zero, on_others): (Vec<_>, Vec<_>) =
+        observations.iter().copied().partition(|observation| observation.partition == 0);
+    let grown = combined_activity(&on_others)?.period;
+    let mut later = observations.to_vec();
+    later.retain(|observation| is_after_refresh(observation, grown));
+
+    let mut fits = common_hypotheses(&later, partition_count);
+    let predictions = count_distinct_predictions(&fits, &later);
+    fits.retain(|fit| fit.explains_all(&later));
+    let new = *fits.first()?;
+    let p_value =
+        exact_fit_p_value(predictions, new.count_distinct_hashes(&later), partition_count);
+    on_zero.retain(|observation| !new.explains(observation));
+    if p_value.max(early_keys_p_value(&on_zero, grown.first, partition_count)) > MAX_P_VALUE {
+        return None;
+    }
+
+    let old = new.with_count(PartitionCount::new(1)?);
+    let components =
+        vec![ComponentFit::new(new, &fits, &later), ComponentFit::new(old, &[old], &on_zero)];
+    Some(MixtureFit { components, p_value })
+}
+
+/// Returns whether an observation has records that a producer with the old count cannot explain.
+/// `grown` is the period of the records outside partition 0.
+fn is_after_refresh(observation: &Observation<'_>, grown: Span) -> bool {
+    // In a short dump, a producer that never stops would otherwise pass for a slow refresh.
+    let max_overlap = MAX_METADATA_REFRESH_MILLIS.min(grown.length() / 2);
+    let refreshed_at = grown.first.saturating_add(max_overlap);
+    observation.partition > 0
+        || observation.period().is_none_or(|period| period.last > refreshed_at)
 }
 
 /// Returns the probability that the keys which began before `time` are all on partition 0 by chance.

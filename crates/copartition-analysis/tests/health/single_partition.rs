@@ -33,10 +33,18 @@ fn growth_is_named_however_much_of_the_topic_is_older() -> TestResult {
 }
 
 #[test]
-fn with_few_keys_growth_is_a_possible_cause_only_if_partition_0_began_first() -> TestResult {
+fn with_few_keys_growth_is_named_only_if_partition_0_began_first() -> TestResult {
+    for (key_count, is_enough) in [(6, true), (3, false)] {
+        let entity_count = Some(key_count);
+        let history = History { partition_count: 6, entity_count, ..grown_on(15, [JAVA]) };
+        assert_eq!(is_called_grown(&history.to_topic()?)?, is_enough, "{history}");
+    }
+
     let concurrent = History::new([JAVA, Producer::new(Always(0)).days(5..30)]);
-    for (history, is_possible) in [(grown_on(15, [JAVA]), true), (concurrent, false)] {
+    let continuing = grown_on(15, [JAVA, Producer::new(Always(0))]);
+    for (history, is_possible) in [(continuing, true), (concurrent, false)] {
         let topic = History { partition_count: 4, entity_count: Some(9), ..history }.to_topic()?;
+        assert!(!is_called_grown(&topic)?);
         let sentence = commands::identify(&topic)?.text_at("/sentence")?;
         assert_eq!(sentence.contains("whether the topic grew from 1"), is_possible, "{sentence}");
     }
