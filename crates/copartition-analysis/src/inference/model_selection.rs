@@ -222,7 +222,8 @@ impl ModelSelector<'_> {
             .filter(|sample| sample.len() >= MAX_SAMPLE_SIZE)
             .unwrap_or(observations);
         // Records that no key has placed say nothing against the rules that explain all others.
-        let is_residual_on_zero = has_begun_on_zero
+        let are_common = !hypotheses.is_empty() && hypotheses.iter().all(|known| known.is_common());
+        let is_residual_on_zero = (has_begun_on_zero || are_common)
             && observations.iter().all(|observation| {
                 observation.partition == 0
                     || hypotheses.iter().any(|known| known.explains(observation))

@@ -98,3 +98,14 @@ fn a_producer_that_still_chooses_partition_0_is_not_growth_even_in_a_short_dump(
     }
     Ok(())
 }
+
+#[test]
+fn a_producer_on_partition_0_is_named_even_if_it_wrote_most_records() -> TestResult {
+    let producers = [JAVA.days(0..9), Producer::new(Always(0)).days(9..30)];
+    let history =
+        History { partition_count: 6, entity_count: Some(200), ..History::new(producers) };
+    let topic = history.to_topic()?;
+    assert!(!is_called_grown(&topic)?);
+    assert_contains(&commands::identify(&topic)?.text_at("/sentence")?, "is all on partition 0");
+    Ok(())
+}

@@ -324,7 +324,8 @@ fn explain_added_partitions(spread: &Spread) -> Option<Vec<Fact>> {
         "partitions were probably added when the topic had {old_partitions}: new ones have only \
          newer records"
     );
-    let hint = "none needed. To see the load since then, add --since TIME";
+    let hint = "none needed if so, but run copartition identify: a producer that still uses only the \
+                old partitions looks the same. To see the recent load, add --since TIME";
     Some(vec![("cause", cause), ("why", reason), ("fix", hint.into())])
 }
 
