@@ -36,7 +36,7 @@ const MAX_FORMATS: usize = 40;
 /// Group 1 is the separator before the label, group 2 its name, group 3 an optional size, and
 /// group 4 the colon or equals sign. Group 5 is a conventional name that only a space follows, as
 /// in `partition 3`. A name is one word, except for the sizes in Java's `ConsumerRecord`.
-const LABEL_PATTERN: &str = r#"(?i)(^|[ ,;:|\t({]+)['"]?(?:(serialized (?:key|value) size|[a-z_][\w.]*)( ?\(-?\d+ bytes\))?['"]?( ?[:=] ?)|(partition|offset|key|value|payload|timestamp|topic) )"#;
+const LABEL_PATTERN: &str = r#"(?i)(^|[ ,;:|\t({]+|\[)['"]?(?:(serialized (?:key|value) size|[a-z_][\w.]*)( ?\(-?\d+ bytes\))?['"]?( ?[:=] ?)|(partition|offset|key|value|payload|timestamp|topic) )"#;
 
 /// Matches a record's position as the Java client prints it, such as `orders-3@17`. Group 1 is the
 /// topic, and group 2 the text between the offset and the key.
@@ -226,6 +226,19 @@ fn find_labels(line: &str) -> Option<Vec<Captures<'_>>> {
     while let Some(label) = pattern.captures_at(line, position) {
         let matched = label.get(0)?;
         let is_new = |placeholder| labels.iter().all(|seen| placeholder_of(seen) != placeholder);
+
+        // A square bracket precedes a label only if it encloses the whole record, as in
+        // `Got [topic=a, key=b]`. It does not in `[topic=a] Got key=b`, or in `key=[topic=a]`.
+        let rest = line.get(matched.start()..)?.trim_end();
+        if rest.starts_with('[') {
+            let is_field = !matches!(placeholder_of(&label), "%h" | "%s");
+            let is_first = is_new("%k") && is_new("%p");
+            if !(is_field && is_first && enclosed_length(rest) == Some(rest.len())) {
+                position = matched.start() + 1;
+                continue;
+            }
+        }
+
         let may_be_introduction = matches!(placeholder_of(&label), "%h" | "%s") && is_new("%k");
         let is_hidden_field = |next: Captures<'_>| {
             let placeholder = placeholder_of(&next);
