@@ -25,7 +25,9 @@ def main(project: str) -> None:
         built_in, drop_in = (
             median(time for pair in pairs for time in pair[variant]) for variant in VARIANTS
         )
-        print(*case, f"{built_in:.0f} ns built in, {drop_in:.0f} ns, speed {built_in / drop_in:.2f}")
+        print(
+            *case, f"{built_in:.0f} ns built in, {drop_in:.0f} ns, speed {built_in / drop_in:.2f}"
+        )
 
 
 if __name__ == "__main__":
