@@ -50,8 +50,8 @@ test('each hook loads without its client, by import and by require, and has its 
   const hooks = {
     kafkajs: ['createPartitioner'],
     platformatic: ['partitioner'],
-    confluent: ['partitioned'],
-    'node-rdkafka': ['partitioned'],
+    confluent: ['partitioned', 'setPartitioner'],
+    'node-rdkafka': ['partitioned', 'setPartitioner'],
   }
   const { exports } = require('copartition/package.json')
   const paths = Object.keys(hooks).map((hook) => `./${hook}`)
@@ -64,7 +64,7 @@ test('each hook loads without its client, by import and by require, and has its 
     assert.deepEqual({ ...named }, { ...required })
     const types = readFileSync(join(folder, exports[`./${hook}`].require.types), 'utf8')
     const exported = [...types.matchAll(/^export function (\w+)/gm)].map(([, name]) => name)
-    assert.deepEqual([...new Set(exported)], names)
+    assert.deepEqual([...new Set(exported)].sort(), names)
   }
 })
 
