@@ -25,6 +25,7 @@ use copartition::{DropIn, Error, librdkafka};
 /// determines the partition.
 ///
 /// ```
+/// # #[cfg(feature = "rdkafka-0-40")] use rdkafka_0_40 as rdkafka;
 /// use copartition_rdkafka::Partitioner;
 /// use rdkafka::producer::Partitioner as _;
 ///
