@@ -321,7 +321,7 @@ pub fn pack_with_wasm(workspace: &Workspace, platforms: &[Platform], destination
     }
 
     // The module is shipped twice: as a file, and as a script that exports it in base64.
-    let module = wasm::build(workspace, "copartition-node", &[])?;
+    let module = wasm::build(workspace, "copartition-node", &[], &[])?;
     copy(&module, &package.join("runtime/copartition.wasm"))?;
     let encoder = "`module.exports = '${fs.readFileSync(process.argv[1], 'base64')}'`";
     let mut node = workspace.command(tools::find_node()?);

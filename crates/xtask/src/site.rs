@@ -22,10 +22,19 @@ const MINIFIED_FILES: [&str; 4] = ["page.css", "page.js", "worker.js", "service-
 ///
 /// The first has every feature. The second is a small one for queries that involve no file. It only
 /// hashes single keys, so it omits the large lookup tables, which are faster but do not compress.
-const WASM_MODULES: [(&str, &[&str]); 2] = [
-    ("copartition.wasm", &[]),
-    ("copartition-keys.wasm", &["--no-default-features", "--features=copartition/small-tables"]),
+const WASM_MODULES: [(&str, &[&str], &[&str]); 2] = [
+    ("copartition.wasm", &[], &[]),
+    (
+        "copartition-keys.wasm",
+        &["--no-default-features", "--features=copartition/small-tables"],
+        &MIN_SIZE_OPTIONS,
+    ),
 ];
+
+/// The rustc options for the module that the page waits for. A call is small in WebAssembly, so LLVM
+/// inlines too much by default, and its loop strength reduction adds code too.
+const MIN_SIZE_OPTIONS: [&str; 2] =
+    ["-Cllvm-args=-inline-call-penalty=5", "-Cllvm-args=-disable-lsr"];
 
 /// The README at the root of the checkout.
 const README: &str = "README.md";
@@ -47,8 +56,8 @@ pub fn build(workspace: &Workspace) -> Result {
 
 /// Writes the interactive page and its WebAssembly modules into `destination`.
 pub fn build_interactive_page(workspace: &Workspace, destination: &Path) -> Result {
-    for (file_name, options) in WASM_MODULES {
-        let module = wasm::build(workspace, "copartition-wasm", options)?;
+    for (file_name, options, rustc_options) in WASM_MODULES {
+        let module = wasm::build(workspace, "copartition-wasm", options, rustc_options)?;
         copy(&module, &destination.join(file_name))?;
     }
 

@@ -58,15 +58,21 @@ pub fn cargo_from_directory(workspace: &Workspace, directory: &Path) -> Result<C
     Ok(cargo)
 }
 
-/// Builds a crate with the `web` profile and additional cargo options, and returns the module.
-pub fn build(workspace: &Workspace, package: &str, options: &[&str]) -> Result<PathBuf> {
+/// Builds a crate with the `web` profile and additional options for cargo and for rustc, and
+/// returns the module.
+pub fn build(
+    workspace: &Workspace,
+    package: &str,
+    options: &[&str],
+    rustc_options: &[&str],
+) -> Result<PathBuf> {
     let mut cargo = cargo(workspace)?;
     cargo.args(["rustc", "--package", package, "--target", WASM_TARGET, "--profile", "web"]);
     cargo.args(options);
     // Cargo only applies link-time optimization if it does not also build an `rlib`.
     cargo.arg("--crate-type=cdylib");
     // By default, the linker pads each address to five bytes.
-    run(cargo.args(["--", "-Clink-arg=--compress-relocations"]))?;
+    run(cargo.args(["--", "-Clink-arg=--compress-relocations"]).args(rustc_options))?;
 
     let output_directory = workspace.target_path(WASM_TARGET).join("web");
     Ok(output_directory.join(package.replace('-', "_")).with_extension("wasm"))
