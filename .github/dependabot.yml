@@ -8,6 +8,8 @@ updates:
     directory: /
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
     groups:
       cargo:
         patterns: ["*"]
@@ -24,6 +26,8 @@ updates:
     directories: [/node, /crates/xtask/tools/npm/lint, /crates/xtask/tools/npm/bundlers]
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
     groups:
       npm:
         patterns: ["*"]
@@ -38,6 +42,8 @@ updates:
     directory: /python
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
     versioning-strategy: increase-if-necessary
     groups:
       pip:
@@ -49,6 +55,8 @@ updates:
     directory: /java
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
     groups:
       maven:
         patterns: ["*"]
@@ -59,6 +67,8 @@ updates:
     directory: /
     schedule:
       interval: monthly
+    cooldown:
+      default-days: 7
     groups:
       actions:
         patterns: ["*"]
