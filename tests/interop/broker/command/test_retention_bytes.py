@@ -153,3 +153,27 @@ def test_the_warning_does_not_lower_the_limit_for_more_partitions(broker):
     old, new = lab.topic(2, create_records(10, 2), {"retention.bytes": "100000"}), lab.topic(8)
     lab.run(old, new)
     assert "at least 100000 " in lab.run(old, new)
+
+
+def test_going_back_copies_the_rest_after_new_records_have_expired(broker):
+    lab, sent = Lab(broker.bootstrap_servers), create_records(10, 2)
+    old, new = lab.topic(2, sent), lab.topic(1)
+    lab.run(old, new)
+    expired, *kept = create_records(15, 1)[10:]
+    lab.send(new, [expired, *kept])
+    lab.delete_before(new, 0, lab.ends(new)[0] - len(kept))
+
+    assert "--allow expired" in lab.refusal(new, old)
+    lab.run(new, old, "--allow", "expired")
+    lab.run(old, new, "--check", "--allow", "retention")
+    assert by_key(lab.read(old)) == by_key(sent + kept)
+
+
+def test_the_check_can_skip_the_keys_that_a_compacted_topic_has_trimmed(broker):
+    lab, config = Lab(broker.bootstrap_servers), {"cleanup.policy": "compact,delete"}
+    old, new = lab.topic(1, create_records(10, 1), config), lab.topic(2, config=config)
+    lab.run(old, new)
+    lab.delete_before(old, 0, 4)
+
+    lab.run(old, new, "--check", status=1)
+    assert f"4 records that only {new} has" in lab.run(old, new, "--check", "--allow", "expired")
