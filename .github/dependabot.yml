@@ -13,14 +13,13 @@ updates:
     groups:
       cargo:
         patterns: ["*"]
-        # A release of rdkafka gets its own pull request, as a notice. Do not merge it: add a feature
-        # to copartition-rdkafka, so that projects on the older releases still build.
-        exclude-patterns: [rdkafka]
+        # These two get their own pull requests, as a notice. For a new rdkafka, add a feature to
+        # copartition-rdkafka instead, so that projects on the older releases still build. With
+        # rdkafka-sys, also update the prebuilt librdkafka in crates/xtask/tools/versions.toml.
+        exclude-patterns: [rdkafka, rdkafka-sys]
     ignore:
       - dependency-name: rdkafka
         versions: ["< 0.41"]
-      # This must match the prebuilt librdkafka that the tests link.
-      - dependency-name: rdkafka-sys
 
   - package-ecosystem: npm
     directories: [/node, /crates/xtask/tools/npm/lint, /crates/xtask/tools/npm/bundlers]
