@@ -18,6 +18,7 @@ pub(crate) fn print_notes(command: &Command, matches: &ArgMatches) {
     let mut flags = FlagCheck { matches, reported: Vec::new() };
     flags.check_command(command);
     flags.check_format(command);
+    flags.check_summary(command);
 
     if flags.is_given("--redact") {
         flags.report(&["--show-key"], "with --redact");
@@ -122,6 +123,20 @@ impl FlagCheck<'_> {
         }
         let condition = format!("with --format {format}");
         self.report(&flags, &condition);
+    }
+
+    /// Reports `--top` if the list that it limits is in the details, and those are not shown.
+    fn check_summary(&mut self, command: &Command) {
+        let is_list_in_details = match command {
+            Command::Plan(_) => true,
+            // A limit of 0 also removes the example from the summary.
+            Command::Verify(args) => args.report.top != Some(0),
+            _ => false,
+        };
+        let shows_details = self.is_given("--details") || self.is_given("--html");
+        if is_list_in_details && self.value("format") == Some("table") && !shows_details {
+            self.report(&["--top"], "without --details");
+        }
     }
 
     /// Prints that each of `flags` has no effect under `condition`, if it is on the command line.
