@@ -50,7 +50,9 @@ impl Inference {
             // The binary search relies on the observations being sorted by key.
             let is_heartbeat = residual.are_heartbeats
                 && unexplained.binary_search_by_key(&observation.key, |other| other.key).is_ok();
-            is_heartbeat || ends_with_resent_tombstone(observation, observed)
+            is_heartbeat
+                || residual.only_partition == Some(observation.partition)
+                || ends_with_resent_tombstone(observation, observed)
         };
 
         let mut activities = Vec::new();

@@ -109,3 +109,14 @@ fn a_producer_on_partition_0_is_named_even_if_it_wrote_most_records() -> TestRes
     assert_contains(&commands::identify(&topic)?.text_at("/sentence")?, "is all on partition 0");
     Ok(())
 }
+
+#[test]
+fn the_records_of_a_producer_on_partition_0_do_not_date_another_producer() -> TestResult {
+    let always_zero = Producer::new(Always(0));
+    for (java_days, field) in [(15..30, "/parts/0/since"), (0..15, "/parts/0/until")] {
+        let history = History::new([JAVA.days(java_days), always_zero.clone()]);
+        let time = commands::identify(&history.to_topic()?)?.integer_at(field)? as i64;
+        assert!((start_of(14)..start_of(16)).contains(&time), "{history}");
+    }
+    Ok(())
+}
