@@ -292,6 +292,26 @@ fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> TestResu
 
 /// A *drop-in* is this project's replacement for a client's own partitioner.
 #[test]
+fn check_config_understands_the_lines_that_earlier_releases_printed() -> TestResult {
+    for (client, module) in
+        [("node-rdkafka", "node-rdkafka"), ("confluent-kafka-javascript", "confluent")]
+    {
+        let import = format!("import {{ partitioned }} from 'copartition/{module}'");
+        let call = "partitioned(producer, 'sarama:hash')";
+        for code in [
+            format!("{import}\nproducer = {call}"),
+            format!("producer = require('copartition/{module}').{call}"),
+        ] {
+            let checked = check_config(client, &code.lines().collect::<Vec<_>>())?;
+            assert_eq!(partitioner_name(&checked), "sarama:hash", "{code}");
+            let effects = setting_effects(&checked);
+            assert!(effects.iter().all(|(_, effect)| *effect == "used"), "{code}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
 fn check_config_understands_the_drop_in_line() -> TestResult {
     let mut checked_count = 0;
     for name in ["java", "librdkafka:consistent_random", "sarama:hash", "kafkajs@1"] {
@@ -313,6 +333,7 @@ fn check_config_understands_the_drop_in_line() -> TestResult {
     assert_eq!(checked_count, 80);
 
     for (client, call) in [
+        ("node-rdkafka", "require('copartition/node-rdkafka').partitioned(producer, 'java')"),
         ("node-rdkafka", "require('copartition/node-rdkafka').setPartitioner(producer, 'java')"),
         ("rdkafka", r#"copartition_rdkafka::Partitioner::named("java", "client")?"#),
     ] {
