@@ -290,7 +290,6 @@ fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> TestResu
     Ok(())
 }
 
-/// A *drop-in* is this project's replacement for a client's own partitioner.
 #[test]
 fn check_config_understands_the_lines_that_earlier_releases_printed() -> TestResult {
     for (client, module) in
@@ -311,6 +310,7 @@ fn check_config_understands_the_lines_that_earlier_releases_printed() -> TestRes
     Ok(())
 }
 
+/// A *drop-in* is this project's replacement for a client's own partitioner.
 #[test]
 fn check_config_understands_the_drop_in_line() -> TestResult {
     let mut checked_count = 0;
