@@ -7,6 +7,7 @@ The expected partitions come from the two unmodified clients.
 import asyncio
 import inspect
 from dataclasses import replace
+from functools import partial
 
 import confluent_kafka
 import pytest
@@ -14,6 +15,7 @@ from confluent_kafka.admin import AdminClient, NewPartitions
 from confluent_kafka.schema_registry import AsyncSchemaRegistryClient
 from confluent_kafka.schema_registry.avro import AsyncAvroSerializer
 from kafka import KafkaProducer
+from mock_cluster import mock_cluster
 from waiting import wait_until
 
 import copartition
@@ -130,3 +132,24 @@ def test_avro_keys_are_hashed_after_serialization(new_topic):
     assert [record.key[0] for record in records] == [0] * 100
     reference.send([record.key for record in records])
     assert [it.partition for it in records] == [it.partition for it in reference.read()]
+
+
+@pytest.mark.parametrize(
+    "create",
+    [confluent_kafka.Producer, partial(copartition.confluent.Producer, topics={"orders": "java"})],
+    ids=["plain", "drop-in"],
+)
+def test_an_unlisted_topic_does_not_stick_to_an_unavailable_partition(create):
+    # Records that wait for a topic's first metadata are usually placed before any partition is
+    # available, but that is a race between librdkafka's threads. Without leaders, they always are.
+    with mock_cluster({"other": 0}, without_leader=[0, 1, 2]) as address:
+        producer = create({"bootstrap.servers": address, "sticky.partitioning.linger.ms": 900_000})
+        reports = []
+        for _ in range(200):
+            producer.produce("other", key=b"", on_delivery=lambda _, report: reports.append(report))
+        producer.list_topics("other", timeout=30)
+
+        # The records cannot be delivered, but the report of a purged record has its partition.
+        producer.purge()
+        assert producer.flush(30) == 0
+        assert {report.partition() for report in reports} == {0, 1, 2}
