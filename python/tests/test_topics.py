@@ -167,6 +167,24 @@ def test_the_partitioner_of_the_other_topics_must_be_known() -> None:
         confluent.Producer({}, partitioner=None)
 
 
+def test_a_burst_before_the_first_metadata_is_spread_as_in_the_plain_client() -> None:
+    # The round-trip time makes the whole burst wait for the metadata. The sticky time is short,
+    # because librdkafka stays on partition 0 until the machine has been up for that long.
+    conf = MOCK | {"sticky.partitioning.linger.ms": 1000, "test.mock.broker.rtt": 50}
+
+    def spreads(producer: Any) -> bool:
+        used = set()
+        for _ in range(200):
+            producer.produce("other", key=b"", on_delivery=lambda _, m: used.add(m.partition()))
+        assert producer.flush(30) == 0
+        return len(used) == PARTITIONS
+
+    ours = partial(confluent.Producer, partitioner="confluent-kafka", topics={"orders": "java"})
+    for create in (confluent_kafka.Producer, ours):
+        # A partition can become available before the first record is placed, so try repeatedly.
+        assert any(spreads(create(conf)) for _ in range(30))
+
+
 def test_the_advice_for_topic_partitioner_keeps_the_other_topics() -> None:
     conf, topics = MOCK | {"topic.partitioner": "fnv1a"}, {"orders": "java"}
     with pytest.warns(UserWarning, match="partitioner='librdkafka:fnv1a'"):

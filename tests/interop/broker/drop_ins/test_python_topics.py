@@ -143,7 +143,9 @@ def test_an_unlisted_topic_does_not_stick_to_an_unavailable_partition(create):
     # Records that wait for a topic's first metadata are usually placed before any partition is
     # available, but that is a race between librdkafka's threads. Without leaders, they always are.
     with mock_cluster({"other": 0}, without_leader=[0, 1, 2]) as address:
-        producer = create({"bootstrap.servers": address, "sticky.partitioning.linger.ms": 900_000})
+        # The sticky time is short, because librdkafka stays on partition 0 until the machine has
+        # been up for that long.
+        producer = create({"bootstrap.servers": address, "sticky.partitioning.linger.ms": 1000})
         reports = []
         for _ in range(200):
             producer.produce("other", key=b"", on_delivery=lambda _, report: reports.append(report))
