@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 
 use copartition::{
     CLIENTS, DropIn, Error, ErrorId, Known, PARTITIONERS, PartitionCount, Partitioner, Placement,
-    Rule, client_rows, group_partition, hash,
+    RULES, Rule, client_rows, group_partition, hash,
 };
 use serde_json::{Map, Value};
 
@@ -111,7 +111,7 @@ fn every_client_marked_as_run_has_vectors() {
 }
 
 #[test]
-fn every_rule_that_a_client_uses_is_covered_by_vectors() {
+fn every_rule_is_covered_by_vectors() {
     let recorded = recorded_partitioners();
     let rule = |partitioner: &Partitioner| partitioner.rule().map(Rule::name);
     let proven: BTreeSet<&str> = PARTITIONERS
@@ -119,14 +119,14 @@ fn every_rule_that_a_client_uses_is_covered_by_vectors() {
         .filter(|partitioner| recorded.contains(partitioner.name()))
         .filter_map(rule)
         .collect();
-    let violations: Vec<String> = CLIENTS
+    let violations: Vec<String> = RULES
         .iter()
-        .filter_map(|row| Some((row, row.partitioner().and_then(rule)?)))
-        .filter(|(_, rule)| !proven.contains(rule))
-        .map(|(row, rule)| {
+        .map(|rule| rule.name())
+        .filter(|rule| !proven.contains(rule))
+        .map(|rule| {
             format!(
-                "{row}: uses the rule {rule}, but tests/vectors/ has no results for that rule: \
-                 record them from a real client (tests/README.md, \"Adding a client\")"
+                "tests/vectors/ has no results for the rule {rule}: record them from a real \
+                 client (tests/README.md, \"Adding a client\")"
             )
         })
         .collect();
