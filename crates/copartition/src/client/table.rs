@@ -34,8 +34,8 @@ const GO_CRC32: &str = "import \"hash/crc32\"";
 const KAFKAJS_PARTITIONERS: &str = "import { Partitioners } from 'kafkajs'\n\
     // In CommonJS: const { Partitioners } = require('kafkajs')";
 
-/// All known clients, with one row for each version range and setting. A new client needs rows
-/// here, test vectors, and a program in `tests/oracle/` that records them.
+/// All known clients, with one row for each version range and setting. A client that is run also
+/// needs a program in `tests/oracle/`, which records its test vectors.
 pub(super) const ROWS: &[Row] = &[
     // The Java client, and what is built on it.
     Row::client("java")
