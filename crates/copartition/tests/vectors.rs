@@ -19,7 +19,7 @@ use std::path::{Path, PathBuf};
 
 use copartition::{
     CLIENTS, DropIn, Error, ErrorId, Known, PARTITIONERS, PartitionCount, Partitioner, Placement,
-    RULES, Rule, client_rows, group_partition, hash,
+    Rule, client_rows, group_partition, hash,
 };
 use serde_json::{Map, Value};
 
@@ -119,10 +119,10 @@ fn every_rule_is_covered_by_vectors() {
         .filter(|partitioner| recorded.contains(partitioner.name()))
         .filter_map(rule)
         .collect();
-    let violations: Vec<String> = RULES
-        .iter()
-        .map(|rule| rule.name())
-        .filter(|rule| !proven.contains(rule))
+    // This includes each entry of `RULES`, and a client's rule that is missing from that list.
+    let all_rules: BTreeSet<&str> = PARTITIONERS.iter().filter_map(rule).collect();
+    let violations: Vec<String> = all_rules
+        .difference(&proven)
         .map(|rule| {
             format!(
                 "tests/vectors/ has no results for the rule {rule}: record them from a real \
