@@ -2,6 +2,7 @@
 // clients, and invalid ones are refused.
 
 import assert from 'node:assert/strict'
+import { isUtf8 } from 'node:buffer'
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -621,12 +622,8 @@ function bytes(hex) {
 
 /** The keys as text; undefined when one is none. */
 function texts(keys) {
-  const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-  try {
-    return keys.map((key) => key && decoder.decode(key))
-  } catch {
-    return undefined
-  }
+  if (keys.some((key) => key && !isUtf8(key))) return undefined
+  return keys.map((key) => key && Buffer.from(key).toString())
 }
 
 function packed(keys, Offsets = Int32Array, lead = 0) {

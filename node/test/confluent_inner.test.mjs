@@ -9,6 +9,7 @@ import { test } from 'node:test'
 import { promisify } from 'node:util'
 import dropIn, { partitioned } from 'copartition/confluent'
 import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { installFakeClock } from './fake_clock.mjs'
 import { until } from './until.mjs'
 
 const testBoth = forBothFunctions(dropIn)
@@ -98,13 +99,13 @@ testBoth('a transaction with a failed record can only be aborted', async (instal
 testBoth(
   'an idle producer refreshes the partition count at its interval, until it disconnects',
   async (install, t) => {
-    t.mock.timers.enable({ apis: ['setTimeout'] })
+    const clock = installFakeClock(t)
     t.mock.method(performance, 'now', () => 0)
     const mock = new MockProducer({ 'topic.metadata.refresh.interval.ms': 5 })
     const producer = install(mock, 'java')
     await producer.send(oneMessage('orders'))
     const advanceOneInterval = () => {
-      t.mock.timers.tick(5)
+      clock.tick(5)
       return new Promise(setImmediate)
     }
     mock.partitionCount = 12
@@ -248,7 +249,7 @@ testBoth('a dependent admin client does not connect during a flush', async (inst
 })
 
 testBoth('abort and disconnect fail the records that are still held', async (install, t) => {
-  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const clock = installFakeClock(t)
   for (const name of ['abort', 'disconnect']) {
     const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
     const producer = await install(mock, 'java').transaction()
@@ -256,7 +257,7 @@ testBoth('abort and disconnect fail the records that are still held', async (ins
       assert.rejects(producer.send(oneMessage('orders')), { code: PURGE_QUEUE }),
       producer[name](),
     ]
-    t.mock.timers.tick(5_000)
+    clock.tick(5_000)
     await Promise.all(pending)
     assert.deepEqual([mock.calls, mock.records], [[name], []])
   }

@@ -6,6 +6,7 @@
 import assert from 'node:assert/strict'
 import dropIn from 'copartition/confluent'
 import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { installFakeClock } from './fake_clock.mjs'
 
 const testBoth = forBothFunctions(dropIn)
 const AUTHORIZATION_ERROR = Object.assign(new Error('Broker: Topic authorization failed'), {
@@ -101,14 +102,14 @@ for (const [behavior, provider, expectedErrors] of [
 testBoth(
   "with librdkafka's built-in OIDC authentication, the admin client closes only with the producer",
   async (install, t) => {
-    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, undefined, {
+    const { clock, mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, undefined, {
       'sasl.oauthbearer.method': 'OIDC',
     })
     await mockProducer.connect()
     await sendToDeniedTopic(70)
     assert.equal(admins[0].isClosed, false)
     mockProducer._getInternalClient().emit('disconnected')
-    t.mock.timers.tick(1)
+    clock.tick(1)
     assert.equal(admins[0].isClosed, true)
   },
 )
@@ -127,6 +128,7 @@ testBoth(
 /**
  * Mocks the clock, a producer and its admin client. Returns:
  *
+ * - `clock`, the fake clock,
  * - `mockProducer`, and `getProducer()`, which calls `install` on it the first time,
  * - `nativeClient`, the producer's librdkafka handle, which receives the producer's tokens,
  * - `admins`, the admin clients that have connected so far, and
@@ -134,7 +136,7 @@ testBoth(
  *   authorized to see, advances the clock by `seconds`, and returns the error of the send.
  */
 function setUpMocks(install, t, provider, settings) {
-  t.mock.timers.enable({ apis: ['setTimeout', 'Date'] })
+  const clock = installFakeClock(t, ['Date'])
   t.mock.method(performance, 'now', () => Date.now())
   const admins = []
 
@@ -195,10 +197,10 @@ function setUpMocks(install, t, provider, settings) {
       .catch((error) => (sendError = error))
     for (let second = 0; second < seconds; second += 1) {
       await nextTurn()
-      t.mock.timers.tick(1000)
+      clock.tick(1000)
     }
     return sendError
   }
 
-  return { mockProducer, getProducer, nativeClient, admins, sendToDeniedTopic }
+  return { clock, mockProducer, getProducer, nativeClient, admins, sendToDeniedTopic }
 }

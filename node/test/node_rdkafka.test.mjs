@@ -6,6 +6,7 @@ import { test } from 'node:test'
 import { partition } from 'copartition'
 import dropIn, { partitioned } from 'copartition/node-rdkafka'
 import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { installFakeClock } from './fake_clock.mjs'
 import { until } from './until.mjs'
 
 const testBoth = forBothFunctions(dropIn)
@@ -61,7 +62,7 @@ testBoth('a count that is not known is asked for first', async (install) => {
 
 testBoth('a topic that is not there is waited for, and has no count', async (install, t) => {
   const [own, producer] = await counted(install, 6)
-  t.mock.timers.enable({ apis: ['setTimeout'] })
+  const clock = installFakeClock(t)
   // Each answer takes a second.
   t.mock.method(performance, 'now', () => 1000 * own.asked)
   let isOver = false
@@ -76,7 +77,7 @@ testBoth('a topic that is not there is waited for, and has no count', async (ins
       isOver = true
     })
   await until(() => {
-    t.mock.timers.tick(100)
+    clock.tick(100)
     return isOver
   })
   await refused

@@ -1,6 +1,7 @@
 // Every vector, as bytes and, where the bytes are UTF-8, as text too.
 
 import assert from 'node:assert/strict'
+import { isUtf8 } from 'node:buffer'
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -102,10 +103,6 @@ function placed(call) {
 function forms(hex) {
   if (hex === null) return [null, undefined]
   const bytes = Buffer.from(hex, 'hex')
-  try {
-    const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes)
-    return [bytes, new Uint8Array(bytes), text]
-  } catch {
-    return [bytes, new Uint8Array(bytes)]
-  }
+  const binary = [bytes, new Uint8Array(bytes)]
+  return isUtf8(bytes) ? [...binary, bytes.toString()] : binary
 }

@@ -1,0 +1,20 @@
+// Lets a test control time. The mock timers of node:test are missing in Node.js 20.0, and throw on
+// `clearTimeout(undefined)` in 20.11 and 22.0.
+
+import { requireDev } from './checkout.mjs'
+
+const FakeTimers = requireDev('@sinonjs/fake-timers')
+
+/**
+ * Replaces `setTimeout`, `clearTimeout` and the globals named in `others` until the test `t` ends.
+ * Returns a clock, whose `tick(milliseconds)` runs the timers that are then due.
+ */
+export function installFakeClock(t, others = []) {
+  // A real timer may have started before the test, and must still be cleared.
+  const clock = FakeTimers.install({
+    toFake: ['setTimeout', 'clearTimeout', ...others],
+    shouldClearNativeTimers: true,
+  })
+  t.after(() => clock.uninstall())
+  return clock
+}
