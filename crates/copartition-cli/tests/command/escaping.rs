@@ -5,7 +5,6 @@
 
 use std::error::Error;
 use std::path::Path;
-use std::process::Command;
 
 use copartition_analysis::key_hex;
 
@@ -19,7 +18,7 @@ fn run_bash(test: &str, script: &str, text: &str) -> Result<String> {
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("escaping").join(test);
     std::fs::create_dir_all(&directory)?;
     let script = format!("copartition() {{ \"$PROGRAM\" \"$@\"; }}\n{script}");
-    let mut bash = Command::new("bash");
+    let mut bash = crate::transcript::isolated_command("bash");
     bash.args(["-c", &script]).current_dir(directory);
     bash.env("PROGRAM", env!("CARGO_BIN_EXE_copartition")).env("TEXT", text);
     bash.env("FIELDS", "--key-field key --partition-field partition");

@@ -38,7 +38,7 @@ use snapbox::{Assert, IntoData};
 
 /// Prepares to run the CLI with `arguments`, in the repository's root directory.
 fn copartition(arguments: &[&str]) -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
+    let mut command = transcript::isolated_command(env!("CARGO_BIN_EXE_copartition"));
     command.args(arguments).current_dir(repo_path(""));
     command
 }

@@ -3,7 +3,7 @@
 //! Most tests run a command on a large file under `ulimit -v`, and check that it read all records.
 
 use std::io::Write;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::sync::LazyLock;
 
 use serde_json::Value;
@@ -69,7 +69,7 @@ fn run_on_keys(limit_mib: u32, arguments: &[&str]) -> Value {
 
 /// Runs the CLI with its address space limited to `limit_mib`, and returns its JSON result.
 fn run_with_memory_limit(limit_mib: u32, arguments: &[&str]) -> Value {
-    let mut shell = Command::new("sh");
+    let mut shell = transcript::isolated_command("sh");
     shell.args(["-c", r#"ulimit -v "$0" && exec "$@""#, &(limit_mib * 1024).to_string()]);
     shell.arg(env!("CARGO_BIN_EXE_copartition")).args(arguments);
     let output = transcript::run(shell.args(["-n", "12", "--format", "json"]), "");

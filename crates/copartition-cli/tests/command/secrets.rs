@@ -132,7 +132,7 @@ fn choose_key_with_redact_hides_field_names_that_are_data() {
     assert_eq!(assert_no_leak(&directory, &runs), runs.len());
 
     // A real field name stays visible.
-    let mut command = Command::new(env!("CARGO_BIN_EXE_copartition"));
+    let mut command = transcript::isolated_command(env!("CARGO_BIN_EXE_copartition"));
     command.args(runs.last().unwrap()).current_dir(&directory);
     let printed = transcript::format(&transcript::run(&mut command, ""));
     assert!(printed.contains("\norder "), "{printed}");

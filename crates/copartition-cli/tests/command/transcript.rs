@@ -5,13 +5,22 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
+/// Returns a command that ignores the user's broker, proxy and color settings, which would
+/// otherwise apply to the CLI.
+pub(crate) fn isolated_command(program: &str) -> Command {
+    let mut command = Command::new(program);
+    command.env("KCAT_CONFIG", "").env_remove("RPK_BROKERS").env("NO_PROXY", "*");
+    command.env_remove("CLICOLOR_FORCE").env_remove("NO_COLOR");
+    command
+}
+
 /// Runs a bash script in `directory`, with the CLI under test first on the `PATH`.
 pub(crate) fn run_bash(script: &str, directory: &Path) -> Output {
     let cli_directory = Path::new(env!("CARGO_BIN_EXE_copartition")).parent().unwrap();
     let old_path = std::env::var_os("PATH").unwrap_or_default();
     let paths = [cli_directory.into()].into_iter().chain(std::env::split_paths(&old_path));
-    let mut bash = Command::new("bash");
-    bash.args(["-c", script]).current_dir(directory).env_remove("NO_COLOR");
+    let mut bash = isolated_command("bash");
+    bash.args(["-c", script]).current_dir(directory);
     run(bash.env("PATH", std::env::join_paths(paths).unwrap()), "")
 }
 
