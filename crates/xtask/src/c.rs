@@ -1,13 +1,14 @@
 //! Builds the C library, installs it into a prefix (`include/`, `lib/`, `share/`), and runs the `c`
 //! suite against that prefix.
 
+mod optional_tools;
 #[path = "../../copartition-capi/package/system.rs"]
 mod system;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use crate::clients::ClientList;
-use crate::error::{Error, Result};
+use crate::error::Result;
 use crate::files::{copy, create_directory, create_symlink, read, write};
 use crate::process::{run, run_tests};
 use crate::scope::Scope;
@@ -27,26 +28,6 @@ const TEMPLATES: [(&str, &str); 3] = [
     ("copartition-config.cmake.in", "cmake/copartition/copartition-config.cmake"),
     ("copartition-config-version.cmake.in", "cmake/copartition/copartition-config-version.cmake"),
 ];
-
-/// Each optional tool, with the test-name filter for the tests to skip if the tool is missing.
-const OPTIONAL_TOOLS: [(tools::Finder, &str); 8] = [
-    (find_linux_binutils, "linux"),
-    (tools::find_cmake, "cmake"),
-    (tools::find_cpp_compiler, "cpp"),
-    (tools::find_librdkafka_headers, "librdkafka"),
-    (tools::find_make, "cmake"),
-    (tools::find_make, "makefile"),
-    (tools::find_pkg_config, "pkg_config"),
-    (tools::find_valgrind, "valgrind"),
-];
-
-/// Finds the tools that inspect ELF files. On systems other than Linux they count as missing.
-fn find_linux_binutils() -> Result<PathBuf> {
-    if !cfg!(target_os = "linux") {
-        return Err(Error::missing_tool("Linux, for the tests of ELF files and GNU's linker"));
-    }
-    tools::find_program("readelf", "binutils")
-}
 
 /// Installs the library into `target/stage/c`, and builds C's [place program](crate::place).
 pub fn stage(workspace: &Workspace) -> Result {
@@ -135,21 +116,35 @@ fn build_place_program(workspace: &Workspace, prefix: &Path) -> Result {
 /// Tests the staged prefix, and returns how many tests passed.
 ///
 /// The partitioner callbacks are tested with both the system's librdkafka and a current one. Except
-/// in a quick run, they are also tested from Rust, through `copartition-rdkafka`.
+/// in a quick run, they are also tested from Rust, through `copartition-rdkafka`. `--full` compiles
+/// the test programs once more with clang.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let mut prefix_tests = workspace.cargo();
-    prefix_tests.args(["test", "--test", "prefix", "--", "--ignored"]);
-    prefix_tests.env("COPARTITION_PREFIX", workspace.staged_path("c"));
-    for (tool, filter) in OPTIONAL_TOOLS {
-        if tools::find_optional(tool).is_none() {
-            prefix_tests.args(["--skip", filter]);
+    let mut skip_filters = optional_tools::find_skip_filters();
+    let mut current_librdkafka = None;
+    if !skip_filters.contains(&"linux") && !skip_filters.contains(&"librdkafka") {
+        let installed = ClientList::read(workspace)?.install_shared_librdkafka(workspace);
+        current_librdkafka = tools::skip_if_missing(installed)?;
+    }
+    if current_librdkafka.is_none() {
+        skip_filters.push("current_librdkafka");
+    }
+
+    let prefix_tests = || {
+        let mut cargo = workspace.cargo();
+        cargo.args(["test", "--test", "prefix", "--", "--ignored"]);
+        cargo.args(skip_filters.iter().map(|filter| format!("--skip={filter}")));
+        cargo.env("COPARTITION_PREFIX", workspace.staged_path("c"));
+        if let Some(library) = &current_librdkafka {
+            cargo.env("COPARTITION_LIBRDKAFKA", library);
         }
+        cargo
+    };
+    let mut passed = run_tests(&mut prefix_tests())?;
+    if scope >= Scope::Full && tools::find_optional(tools::find_clang).is_some() {
+        let mut cargo = prefix_tests();
+        cargo.env("CC", "clang").env("CXX", "clang++");
+        passed += run_tests(cargo.args(["compiler::", "--skip=sanitizers"]))?;
     }
-    if cfg!(target_os = "linux") && tools::find_librdkafka_headers().is_ok() {
-        let librdkafka = ClientList::read(workspace)?.install_shared_librdkafka(workspace)?;
-        prefix_tests.env("COPARTITION_LIBRDKAFKA", librdkafka);
-    }
-    let mut passed = run_tests(&mut prefix_tests)?;
 
     // The Rust tests link a prebuilt librdkafka, which can only be downloaded if Go is installed.
     if scope != Scope::Quick

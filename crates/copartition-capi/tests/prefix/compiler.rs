@@ -4,7 +4,7 @@
 use std::fs::File;
 use std::process::Command;
 
-use crate::{Linkage, compile, run, scratch_directory};
+use crate::{Linkage, SANITIZERS, compile, run, scratch_directory};
 
 /// The programs of `tests/c/` that need nothing but the library.
 pub(crate) const PROGRAMS: [&str; 4] =
@@ -34,30 +34,35 @@ fn the_header_is_valid_cpp() {
 #[test]
 #[ignore = "needs the staged C library and a C++ compiler"]
 fn the_cpp_header_keeps_empty_keys_and_has_exceptions() {
-    let options = ["-std=c++17", "-x", "c++", "-fsanitize=address,undefined"];
-    for linkage in Linkage::BOTH {
-        run(&mut Command::new(compile(
-            "c/test_cpp.cpp",
-            linkage,
-            &options,
-            &scratch_directory("cpp"),
-        )));
-    }
+    run_cpp_program("cpp", &[]);
+}
+
+#[test]
+#[ignore = "needs the staged C library and a C++ compiler with sanitizers"]
+fn the_header_passes_the_cpp_sanitizers() {
+    run_cpp_program("cpp-sanitized", &SANITIZERS);
 }
 
 #[test]
 #[ignore = "needs the staged C library"]
-fn programs_pass_with_static_and_shared_linkage_and_with_sanitizers() {
-    let sanitizer_options =
-        ["-std=c99", "-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
+fn programs_pass_with_static_and_shared_linkage() {
     for program in PROGRAMS {
         let source = format!("c/{program}.c");
         for linkage in Linkage::BOTH {
             let directory = scratch_directory(program);
             run(&mut Command::new(compile(&source, linkage, &["-std=c99", "-O1"], &directory)));
         }
+    }
+}
+
+#[test]
+#[ignore = "needs the staged C library and sanitizers"]
+fn programs_pass_with_sanitizers() {
+    let options = [&["-std=c99"][..], &SANITIZERS].concat();
+    for program in PROGRAMS {
+        let source = format!("c/{program}.c");
         let directory = scratch_directory(&format!("{program}-sanitized"));
-        run(&mut Command::new(compile(&source, Linkage::Static, &sanitizer_options, &directory)));
+        run(&mut Command::new(compile(&source, Linkage::Static, &options, &directory)));
     }
 }
 
@@ -78,4 +83,13 @@ fn the_place_program_prints_one_result_per_input_line() {
     let program = compile("place/place.c", Linkage::Static, &["-std=c99"], &directory);
     let output = run(Command::new(program).stdin(File::open(&input).unwrap()));
     assert_eq!(output, cases.map(|(_, expected)| expected).concat());
+}
+
+/// Runs the test program for the C++ header with both kinds of linkage.
+fn run_cpp_program(name: &str, extra_options: &[&str]) {
+    let options = [&["-std=c++17", "-x", "c++"], extra_options].concat();
+    let directory = scratch_directory(name);
+    for linkage in Linkage::BOTH {
+        run(&mut Command::new(compile("c/test_cpp.cpp", linkage, &options, &directory)));
+    }
 }

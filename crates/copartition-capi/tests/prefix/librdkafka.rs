@@ -6,18 +6,30 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::{Linkage, compile, run, scratch_directory, valgrind};
+use crate::{Linkage, SANITIZERS, compile, run, scratch_directory, valgrind};
 
 #[test]
 #[ignore = "needs the staged C library and librdkafka's headers"]
 fn the_callback_works_with_the_system_librdkafka() {
-    run_in_all_builds("librdkafka", &["-lrdkafka".into()]);
+    run_with_both_linkages("librdkafka", &["-lrdkafka".into()]);
 }
 
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and COPARTITION_LIBRDKAFKA"]
 fn the_callback_works_with_a_current_librdkafka_on_linux() {
-    run_in_all_builds("librdkafka-current", &current_librdkafka_flags());
+    run_with_both_linkages("librdkafka-current", &current_librdkafka_flags());
+}
+
+#[test]
+#[ignore = "needs the staged C library, librdkafka's headers and sanitizers"]
+fn sanitizers_find_no_error_with_the_system_librdkafka() {
+    run_with_sanitizers("librdkafka-sanitized", &["-lrdkafka".into()]);
+}
+
+#[test]
+#[ignore = "needs the staged C library, librdkafka's headers, sanitizers and COPARTITION_LIBRDKAFKA"]
+fn sanitizers_find_no_error_with_a_current_librdkafka_on_linux() {
+    run_with_sanitizers("librdkafka-current-sanitized", &current_librdkafka_flags());
 }
 
 #[test]
@@ -35,12 +47,23 @@ fn valgrind_finds_no_error_with_a_current_librdkafka_on_linux() {
 #[test]
 #[ignore = "needs the staged C library, librdkafka's headers and a C++ compiler"]
 fn one_topic_gets_its_partitioner_or_an_error_in_cpp_with_librdkafka() {
-    let mut options = vec!["-std=c++17", "-fsanitize=address"];
+    run_cpp_program("librdkafka-topic", &[]);
+}
+
+#[test]
+#[ignore = "needs the staged C library, librdkafka's headers and a C++ compiler with sanitizers"]
+fn cpp_sanitizers_find_no_error_in_cpp_with_librdkafka() {
+    run_cpp_program("librdkafka-topic-sanitized", &["-fsanitize=address"]);
+}
+
+/// Runs the test program for librdkafka's C++ classes.
+fn run_cpp_program(name: &str, extra_options: &[&str]) {
+    let mut options = [&["-std=c++17"], extra_options].concat();
     if cfg!(target_os = "linux") {
         options.push("-Wl,--no-as-needed");
     }
     options.extend(["-lrdkafka++", "-lrdkafka", "-x", "c++"]);
-    let directory = scratch_directory("librdkafka-topic");
+    let directory = scratch_directory(name);
     let program = compile("c/test_rdkafka_topic.cpp", Linkage::Static, &options, &directory);
     run(&mut Command::new(program));
 }
@@ -55,18 +78,15 @@ fn current_librdkafka_flags() -> [String; 2] {
     [library.display().to_string(), format!("-Wl,-rpath,{}", library.parent().unwrap().display())]
 }
 
-/// Runs the test program with static linkage, with shared linkage, and with sanitizers.
-fn run_in_all_builds(name: &str, librdkafka_flags: &[String]) {
+fn run_with_both_linkages(name: &str, librdkafka_flags: &[String]) {
     for linkage in Linkage::BOTH {
         run(&mut Command::new(compile_test_program(name, linkage, librdkafka_flags)));
     }
-    let sanitize = ["-fsanitize=address,undefined".into(), "-fno-sanitize-recover=all".into()];
-    let options = [librdkafka_flags, &sanitize].concat();
-    run(&mut Command::new(compile_test_program(
-        &format!("{name}-sanitized"),
-        Linkage::Static,
-        &options,
-    )));
+}
+
+fn run_with_sanitizers(name: &str, librdkafka_flags: &[String]) {
+    let options = [librdkafka_flags, &SANITIZERS.map(String::from)].concat();
+    run(&mut Command::new(compile_test_program(name, Linkage::Static, &options)));
 }
 
 fn run_under_valgrind(name: &str, librdkafka_flags: &[String]) {

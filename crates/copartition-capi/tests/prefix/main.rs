@@ -6,7 +6,7 @@
 //!
 //! A test that needs more than a C compiler has the name of each tool in its own name, so `--
 //! --ignored --skip valgrind` runs all tests that do not need valgrind. Tests that need ELF files
-//! or the GNU linker have `linux` in their names.
+//! or the GNU linker have `linux` in their names. xtask's `c/optional_tools.rs` lists all such names.
 
 #![cfg(unix)]
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot start its program")]
@@ -20,6 +20,9 @@ mod valgrind;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+
+/// The options that compile a program with sanitizers, and make it fail on their first finding.
+const SANITIZERS: [&str; 2] = ["-fsanitize=address,undefined", "-fno-sanitize-recover=all"];
 
 /// Whether a program links the static or the shared library.
 #[derive(Clone, Copy, Debug)]
@@ -63,15 +66,18 @@ fn compile(source: &str, linkage: Linkage, options: &[&str], scratch: &Path) -> 
     } else {
         require_tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc")
     };
-    compiler.args(["-Wall", "-Wextra", "-Wpedantic", "-Werror", "-g"]).args(options);
+    // valgrind before 3.20 cannot read the DWARF 5 that clang writes by default.
+    compiler.args(["-Wall", "-Wextra", "-Wpedantic", "-Werror", "-gdwarf-4"]).args(options);
     compiler.arg("-I").arg(installed_path("include")).arg(repository_path("tests").join(source));
-    compiler.args(["-x", "none", "-pthread", "-o"]).arg(&program);
+    compiler.args(["-pthread", "-o"]).arg(&program);
 
     let lib = installed_path("lib");
     match linkage {
         Linkage::Static => {
             let package = std::fs::read_to_string(lib.join("pkgconfig/copartition.pc")).unwrap();
             let link_flags = package.lines().find_map(|line| line.strip_prefix("Libs.private: "));
+            // After `-x c++`, the compiler would read the archive as source code.
+            compiler.args(["-x", "none"]);
             compiler.arg(lib.join("libcopartition.a")).args(link_flags.unwrap().split(' '));
         }
         Linkage::Shared => {

@@ -55,6 +55,8 @@ fn cmake_finds_the_package() {
 
 /// Returns a `make` command for `examples/c` that writes its programs to `out`.
 fn make_command(out: &Path) -> Command {
+    let has_space = out.to_string_lossy().contains(char::is_whitespace);
+    assert!(!has_space, "make would split {} at its space, and write elsewhere", out.display());
     let mut make = require_tool("make", "make");
     make.args(["--no-print-directory", "--always-make", "-C"]).arg(repository_path("examples/c"));
     make.arg(format!("PKG_CONFIG_PATH={}", installed_path("lib/pkgconfig").display()));
