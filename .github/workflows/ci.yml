@@ -75,9 +75,8 @@ jobs:
         with:
           node-version: 24
       - run: rustup update stable --no-self-update
-      # With CI=true, a tool that the README does not ask for would be required.
-      - run: env -u CI cargo xtask demo
-      - run: env -u CI cargo xtask test
+      - run: cargo xtask demo
+      - run: cargo xtask test
 
   # The README's installs. The suite `install` tests them on Linux.
   install:

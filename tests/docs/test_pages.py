@@ -278,8 +278,8 @@ def tool(name: str) -> str:
 
 
 def need(there: object, what: str) -> None:
-    """Skips the test when something is missing; with `CI=true` it fails."""
-    if not there and os.environ.get("CI") == "true":
+    """Skips the test when something is missing; in a full run with `CI=true` it fails."""
+    if not there and os.environ.get("CI") == "true" and "COPARTITION_FULL_TESTS" in os.environ:
         pytest.fail(f"missing: {what}", pytrace=False)
     if not there:
         pytest.skip(f"missing: {what}")

@@ -7,7 +7,8 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::clients::ClientList;
-use crate::error::Result;
+use crate::error::{Error, Result};
+use crate::files::write;
 use crate::place::StagedLibraries;
 use crate::process::{capture_stdout, capture_stdout_with_input};
 use crate::steps::run_step;
@@ -50,7 +51,7 @@ const CONFLUENT_KAFKA: PythonClient = PythonClient {
 
 /// Prints the table and an example of the CLI. Fails if a language does not match its client.
 pub fn run(workspace: &Workspace) -> Result {
-    tools::require_all(&[tools::find_oldest_python, tools::find_node, tools::find_c_compiler])?;
+    tools::require_prerequisites()?;
     let libraries = lean::stage(workspace)?;
 
     print_line(&format!("\nOn which of {PARTITIONS} partitions is each key?\n"));
@@ -96,16 +97,24 @@ fn show_cli_example(workspace: &Workspace) -> Result {
     Ok(())
 }
 
-/// Compares Java and Go with kafka-python's partitions, each only if its toolchain is installed.
+/// Compares Java and Go with kafka-python's partitions, each only if its toolchain works.
 fn show_java_and_go(workspace: &Workspace, expected: &[String]) -> Result {
+    let java = build_optional("the jar", tools::find_java, || java::build_place_program(workspace));
+    let go = build_optional("the Go module", tools::find_go, || go::build_place_program(workspace));
+
     let mut programs = Vec::new();
-    if tools::find_java().is_ok() {
-        let program = run_step("building the jar", || java::build_place_program(workspace))?;
-        programs.push(("Java", program));
-    }
-    if tools::find_go().is_ok() {
-        let program = run_step("building the Go module", || go::build_place_program(workspace))?;
-        programs.push(("Go", program));
+    for (language, program) in [("Java", java), ("Go", go)] {
+        match program {
+            Ok(program) => programs.push((language, program)),
+            Err(Error::MissingTool(tool)) => {
+                print_line(&format!("{language} is left out: it needs {tool}."));
+            }
+            Err(Error::Failed(output)) => {
+                let log = format!("demo-{}.log", language.to_lowercase());
+                write(&workspace.target_path(&log), output)?;
+                print_line(&format!("{language} is left out: its build failed, see target/{log}"));
+            }
+        }
     }
     if programs.is_empty() {
         return Ok(());
@@ -114,6 +123,16 @@ fn show_java_and_go(workspace: &Workspace, expected: &[String]) -> Result {
     print_line("");
     print_headings();
     print_and_compare(&KAFKA_PYTHON, expected, programs)
+}
+
+/// Builds a [place program](crate::place) if its toolchain is installed.
+fn build_optional(
+    description: &str,
+    find_toolchain: tools::Finder,
+    build: impl FnOnce() -> Result<Command>,
+) -> Result<Command> {
+    find_toolchain()?;
+    run_step(&format!("building {description}"), build)
 }
 
 /// Prints a client's partitions, and then those of each language's [place program](crate::place).

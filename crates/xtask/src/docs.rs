@@ -4,13 +4,13 @@
 use crate::error::Result;
 use crate::process::run_tests;
 use crate::workspace::Workspace;
-use crate::{columns, java, tools};
+use crate::{columns, java, python, tools};
 
 /// Runs `tests/docs` once per virtual environment, and returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
     // Each Python, with the pytest `-k` filter for the pages that need its environment.
     let mut runs = vec![
-        (workspace.staged_path("venv/bin/python"), "not docs/columns"),
+        (python::stage_with_test_dependencies(workspace)?, "not docs/columns"),
         (columns::create_environment(workspace, "columns")?, "docs/columns and not spark.md"),
     ];
     if tools::find_optional(tools::find_java).is_some() {

@@ -90,7 +90,7 @@ enum Task {
         #[arg(long, value_delimiter = ',', value_enum)]
         only: Vec<Suite>,
         /// Run what CI runs, if its tools are installed: every suite except `oracle`, with old and
-        /// new versions of Python and Node.js. `CI=true` implies this flag.
+        /// new versions of Python and Node.js. With `CI=true`, a missing tool is then a failure.
         #[arg(long)]
         full: bool,
         /// Like --full, and add the long checks: more versions, other toolchains, more random keys.
@@ -204,7 +204,7 @@ fn main() -> ExitCode {
     let result = match task {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, full, all } => {
-            let scope = Scope::new(!only.is_empty(), full || tools::is_ci(), all);
+            let scope = Scope::new(!only.is_empty(), full, all);
             let workspace =
                 if scope >= Scope::Full { workspace.with_full_tests() } else { workspace };
             suites::run(&workspace, &only, scope)

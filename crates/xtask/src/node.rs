@@ -57,11 +57,14 @@ pub fn stage_wasm(workspace: &Workspace) -> Result<PathBuf> {
 /// Creates an npm project, and installs every file in the directory `tarballs` into it.
 fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> Result {
     write(&project.join("package.json"), "{\"private\":true}\n")?;
-    run(workspace
-        .command("npm")
-        .current_dir(project)
-        .args(["install", "--offline", "--silent", "--no-audit", "--no-fund"])
-        .args(list_files(tarballs)?.iter().map(|file| tarballs.join(file))))
+    let mut npm = workspace.command("npm");
+    npm.current_dir(project);
+    npm.args(["install", "--offline", "--loglevel=error", "--no-audit", "--no-fund"]);
+    // The npm of Node.js 20.0 and 20.1 cannot detect the libc, and so rejects the native module.
+    if capture_stdout(workspace.command("npm").arg("--version"))?.starts_with("9.6.") {
+        npm.arg("--force");
+    }
+    run(npm.args(list_files(tarballs)?.iter().map(|file| tarballs.join(file))))
 }
 
 /// Tests the staged package, and returns how many tests passed. A quick run skips the type checker.
@@ -71,6 +74,8 @@ fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> R
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
+    // One test skips itself without this flag. The call only adds that to our report.
+    tools::find_optional(tools::find_node_with_addon_permission);
     let mut passed = 0;
     for node in install_runtimes(workspace, scope)? {
         passed += run_tests(test_command(workspace, &node, &project).args(&files))?;

@@ -21,7 +21,7 @@ impl StagedLibraries {
     /// ones.
     pub fn complete(workspace: &Workspace) -> Self {
         Self {
-            python: workspace.staged_path("venv/bin/python"),
+            python: workspace.staged_path("venv-bare/bin/python"),
             node_project: workspace.staged_path("node"),
         }
     }

@@ -14,12 +14,25 @@ use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
 use crate::{npm, tools};
 
-/// Builds the wheel, and installs it and its test dependencies into `target/stage/venv`.
+/// Builds the wheel, and installs it into `target/stage/venv-bare`.
+///
+/// That environment has no other package, so the `parity` suite also runs on a CPython for which
+/// the pinned test dependencies have no wheels.
 pub fn stage(workspace: &Workspace) -> Result {
     let interpreter = tools::find_default_python()?;
-    let python = create_test_environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
+    let python =
+        virtualenv::create(workspace, "stage/venv-bare", &interpreter, &Requirements::default())?;
     build_wheel(workspace, &interpreter, &workspace.target_path("wheels"), &[])?;
     install_wheel(workspace, &python)
+}
+
+/// Installs the wheel that [`stage`] built and its test dependencies into `target/stage/venv`, and
+/// returns that environment's Python.
+pub fn stage_with_test_dependencies(workspace: &Workspace) -> Result<PathBuf> {
+    let interpreter = tools::find_default_python()?;
+    let python = create_test_environment(workspace, "stage/venv", &interpreter, "kafka-python")?;
+    install_wheel(workspace, &python)?;
+    Ok(python)
 }
 
 /// Installs the wheel that [`stage`] built into the environment of `python`, without dependencies.
@@ -49,7 +62,7 @@ pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
 /// The tests run on the CPython on `PATH`. With `--full` they instead run on the oldest and the
 /// newest supported version, and with `--all` on every supported version.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let mut staged_pytest = pytest_command(workspace, &workspace.staged_path("venv/bin/python"));
+    let mut staged_pytest = pytest_command(workspace, &stage_with_test_dependencies(workspace)?);
     if scope == Scope::Quick {
         return run_tests(staged_pytest.args(["-m", "not typecheck"]));
     }

@@ -55,6 +55,7 @@ fn test_core(workspace: &Workspace) -> Result<usize> {
 
 fn test_python(workspace: &Workspace) -> Result<usize> {
     StagedPackage::Python.stage(workspace)?;
+    crate::python::stage_with_test_dependencies(workspace)?;
     let python = copy_staged_directory(workspace, "venv")?.join("bin/python");
     let print_module_path = "import copartition._native as it; print(it.__file__, end='')";
     let module = capture_stdout(workspace.command(&python).args(["-P", "-c", print_module_path]))?;

@@ -21,7 +21,7 @@ pub enum StagedPackage {
     CliWithKafka,
     /// The C library.
     C,
-    /// The Python wheel, in a virtual environment.
+    /// The Python wheel, in an otherwise empty virtual environment.
     Python,
     /// The npm package, in an otherwise empty project.
     Node,
@@ -57,7 +57,7 @@ impl StagedPackage {
         match self {
             Self::Cli | Self::CliWithKafka => "bin",
             Self::C => "c",
-            Self::Python => "venv",
+            Self::Python => "venv-bare",
             Self::Node => "node",
         }
     }
@@ -78,6 +78,9 @@ pub fn stage_all(workspace: &Workspace) -> Result {
     let mut errors = Vec::new();
     for package in StagedPackage::ALL {
         errors.extend(package.stage_with_progress(workspace).err());
+    }
+    if errors.is_empty() {
+        errors.extend(python::stage_with_test_dependencies(workspace).err());
     }
     if tools::find_java().is_ok() {
         errors.extend(run_step("the jar", || java::stage(workspace)).err());

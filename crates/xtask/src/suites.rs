@@ -87,7 +87,7 @@ impl Suite {
     }
 
     /// Returns the tools without which the whole suite is skipped. The prerequisites that the
-    /// README lists are assumed to be installed.
+    /// README lists are checked before.
     fn required_tools(self) -> &'static [tools::Finder] {
         match self {
             Self::Web => &[tools::find_chromium, wasm::find_toolchain],
@@ -173,8 +173,9 @@ impl Suite {
 
 /// Runs the suites in `only`, or else the scope's default suites, and prints the report.
 ///
-/// Tests whose tools are missing are skipped. With `CI=true`, that is a failure.
+/// Tests whose optional tools are missing are skipped. [`Report::verdict`] says when that fails.
 pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
+    tools::require_prerequisites()?;
     let selected = if only.is_empty() { Suite::default_for(scope) } else { only.to_vec() };
     let mut report = Report::default();
     let mut runnable = Vec::new();
@@ -205,7 +206,8 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
         run_in_parallel(&others, run_suite, &mut report);
     });
 
-    report.finish(scope)
+    report.print_totals(scope);
+    report.verdict(only, scope, tools::is_ci())
 }
 
 /// Runs suites on worker threads, and adds each outcome to `report` as soon as it is known.
@@ -262,7 +264,7 @@ struct Report {
 }
 
 impl Report {
-    /// Records an outcome and prints it. Skipped suites are only printed by [`Self::finish`].
+    /// Records an outcome and prints it. [`Self::print_totals`] prints the skipped suites.
     fn add(&mut self, Outcome { suite, seconds, result, missing_tools }: Outcome) {
         let name = suite.name();
         match result {
@@ -283,10 +285,10 @@ impl Report {
         }
     }
 
-    /// Prints the skipped suites and the totals, and returns the result of the whole run.
-    fn finish(self, scope: Scope) -> Result {
-        let Self { passed_count, failed, skipped, has_skipped_tests } = self;
-        for (suite, error) in &skipped {
+    /// Prints the skipped suites and the totals.
+    fn print_totals(&self, scope: Scope) {
+        let Self { passed_count, failed, skipped, .. } = self;
+        for (suite, error) in skipped {
             println!("        {:8} left out, {error}", suite.name());
         }
         println!("\n{passed_count} passed, {} failed, {} skipped", failed.len(), skipped.len());
@@ -296,11 +298,22 @@ impl Report {
                 quick_footer()
             );
         }
+    }
 
-        if !failed.is_empty() {
-            return Err(format!("these suites failed: {}", failed.join(", ")).into());
+    /// Returns the result of the whole run.
+    ///
+    /// The suites of a quick run, and those named in `only`, must have run. In CI, `--full` and
+    /// `--all` must not skip a single test.
+    fn verdict(&self, only: &[Suite], scope: Scope, is_ci: bool) -> Result {
+        if !self.failed.is_empty() {
+            return Err(format!("these suites failed: {}", self.failed.join(", ")).into());
         }
-        if tools::is_ci() && (has_skipped_tests || !skipped.is_empty()) {
+        for (suite, error) in &self.skipped {
+            if Suite::QUICK.contains(suite) || only.contains(suite) {
+                return Err(format!("the suite {} could not run, {error}", suite.name()).into());
+            }
+        }
+        if is_ci && scope >= Scope::Full && (self.has_skipped_tests || !self.skipped.is_empty()) {
             return Err("tests were left out, and with CI=true all must run".into());
         }
         Ok(())
@@ -358,6 +371,30 @@ mod tests {
             let packages = suite.required_packages(Scope::Quick);
             assert!(suite.required_tools().is_empty(), "{suite:?}");
             assert!(packages.iter().all(|package| package.directory() != "bin"), "{suite:?}");
+        }
+    }
+
+    #[test]
+    fn skipped_suite_fails_the_run_if_it_tests_a_library_or_was_named() {
+        let skipping = |suite| Report {
+            skipped: vec![(suite, Error::missing_tool("a tool"))],
+            ..Report::default()
+        };
+        for suite in Suite::QUICK {
+            assert!(skipping(suite).verdict(&[], Scope::Quick, false).is_err(), "{suite:?}");
+            assert!(skipping(suite).verdict(&[], Scope::Full, false).is_err(), "{suite:?}");
+        }
+        assert!(skipping(Suite::Go).verdict(&[Suite::Go], Scope::Named, false).is_err());
+        assert!(skipping(Suite::Go).verdict(&[], Scope::Full, false).is_ok());
+        assert!(skipping(Suite::Go).verdict(&[], Scope::Full, true).is_err());
+    }
+
+    #[test]
+    fn skipped_tests_fail_only_a_full_run_in_ci() {
+        let report = Report { has_skipped_tests: true, ..Report::default() };
+        for scope in [Scope::Quick, Scope::Named, Scope::Full, Scope::All] {
+            assert!(report.verdict(&[], scope, false).is_ok(), "{scope:?}");
+            assert_eq!(report.verdict(&[], scope, true).is_err(), scope >= Scope::Full);
         }
     }
 

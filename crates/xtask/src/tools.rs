@@ -24,7 +24,7 @@ pub const FAST_START_JVM_OPTIONS: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+
 const CHECK_INSTALLER_SCRIPT: &str =
     "import ensurepip, sys; sys.version_info[0] == 2 or __import__('venv')";
 
-/// Returns whether `CI=true` is set. CI runs all of `--full`, and a missing tool is then a failure.
+/// Returns whether `CI=true` is set.
 pub fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|value| value == "true")
 }
@@ -59,6 +59,11 @@ fn list_pyenv_pythons(version: &str) -> Vec<PathBuf> {
         .collect();
     pythons.sort();
     pythons
+}
+
+/// Checks that the tools are installed which the README lists besides Rust.
+pub fn require_prerequisites() -> Result {
+    require_all(&[find_oldest_python, find_node, find_c_compiler])
 }
 
 /// Finds the oldest installed CPython that is at least version 3.11.
@@ -109,7 +114,13 @@ pub fn find_node() -> Result<PathBuf> {
     Err(Error::missing_tool("Node.js >= 20 with npm"))
 }
 
-/// Finds Java 17 or later, and checks that Maven is installed.
+/// Finds a Node.js whose permission model can allow native modules.
+pub fn find_node_with_addon_permission() -> Result<PathBuf> {
+    let script = "assert(process.allowedNodeEnvironmentFlags.has('--allow-addons'))";
+    probe_program("node", &["-e", script], "Node.js >= 20.12 (for its permission model)")
+}
+
+/// Finds Java 17 or later, and checks that its compiler and Maven are installed.
 pub fn find_java() -> Result<PathBuf> {
     let java = PathBuf::from("java");
     // Java 8 has no `--version`; later versions print `openjdk 17.0.15 2025-04-15`.
@@ -117,11 +128,12 @@ pub fn find_java() -> Result<PathBuf> {
     if let Some(version) = output.split_whitespace().nth(1)
         && let Some(major) = version.split(['.', '-', '+']).next()
         && major.parse::<u32>().is_ok_and(|major| major >= 17)
+        && runs_successfully(&java, &["--describe-module", "jdk.compiler"])
         && runs_successfully(Path::new("mvn"), &["--version"])
     {
         return Ok(java);
     }
-    Err(Error::missing_tool("Java >= 17 with Maven"))
+    Err(Error::missing_tool("a JDK >= 17 with Maven"))
 }
 
 /// Finds the C compiler: `$CC`, or else `cc`.
@@ -141,9 +153,18 @@ pub fn find_kcat() -> Result<PathBuf> {
     probe_program("kcat", &["-V"], "kcat")
 }
 
-/// Finds the Go toolchain.
+/// Finds Go 1.22 or later, which `go/go.mod` requires.
 pub fn find_go() -> Result<PathBuf> {
-    probe_program("go", &["version"], "Go")
+    let go = PathBuf::from("go");
+    // The output is like `go version go1.22.0 linux/amd64`.
+    let output = capture_stdout(Command::new(&go).arg("version")).unwrap_or_default();
+    if let Some((_, version)) = output.split_once("go1.")
+        && let Some(minor) = version.split(|c: char| !c.is_ascii_digit()).next()
+        && minor.parse::<u32>().is_ok_and(|minor| minor >= 22)
+    {
+        return Ok(go);
+    }
+    Err(Error::missing_tool("Go >= 1.22"))
 }
 
 /// Defines a [`Finder`] that calls [`find_program`] for each `function: "program", "description";`.
@@ -160,6 +181,7 @@ macro_rules! define_finders {
 
 define_finders! {
     find_chromium: "chromium", "Chromium (Debian: chromium)";
+    find_clang: "clang", "clang (Debian: clang)";
     find_cmake: "cmake", "CMake (Debian: cmake)";
     find_fish: "fish", "fish (Debian: fish)";
     find_git: "git", "git (Debian: git)";

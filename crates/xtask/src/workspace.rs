@@ -110,6 +110,15 @@ impl Workspace {
         // Many containers set these variables. Python would then recompile even its standard
         // library at each start, and make one system call per printed line.
         command.env_remove("PYTHONDONTWRITEBYTECODE").env_remove("PYTHONUNBUFFERED");
+        // xtask parses the output of test runners, and the tests compare the output of programs.
+        for variable in ["CLICOLOR_FORCE", "FORCE_COLOR", "PY_COLORS", "PYTHON_COLORS"] {
+            command.env_remove(variable);
+        }
+        // The CLI would otherwise find the user's own broker in the settings of kcat and rpk.
+        command.env("KCAT_CONFIG", "").env_remove("RPK_BROKERS");
+        // Downloads keep the user's proxy, which cannot reach the servers that the tests start.
+        let no_proxy = no_proxy_with_loopback();
+        command.env("no_proxy", &no_proxy).env("NO_PROXY", &no_proxy);
         if self.full_tests {
             command.env("COPARTITION_FULL_TESTS", "1");
         }
@@ -198,6 +207,15 @@ impl Workspace {
         cargo.args(["--profile", self.profile]);
         cargo
     }
+}
+
+/// Returns the user's list of hosts that bypass the proxy, extended by this machine.
+fn no_proxy_with_loopback() -> String {
+    let mut lists = vec!["localhost,127.0.0.1".to_owned()];
+    lists.extend(["no_proxy", "NO_PROXY"].iter().filter_map(|name| std::env::var(name).ok()));
+    lists.retain(|list| !list.is_empty());
+    // curl and Python accept the wildcard only if it is the whole value.
+    if lists.iter().any(|list| list == "*") { "*".to_owned() } else { lists.join(",") }
 }
 
 /// Returns the name of cargo's environment variable `CARGO_TARGET_<triple>_<setting>`.
