@@ -88,4 +88,4 @@ for create in (AIOProducer, AsyncSerializingProducer):
         print(error)
 """
     printed = subprocess.check_output([sys.executable, "-c", program], text=True)
-    assert printed.count("pip install --upgrade confluent-kafka") == 2
+    assert printed.count('pip install --upgrade "confluent-kafka<3"') == 2

@@ -255,7 +255,8 @@ except ImportError as error:
 """
     said = run(program)
     assert said.startswith(f"copartition.{module} needs {package}")
-    assert said.endswith(f": pip install {package}\n")
+    requirement = '"confluent-kafka<3"' if module == "confluent" else package
+    assert said.endswith(f": pip install {requirement}\n")
 
 
 @make_each

@@ -16,12 +16,14 @@ from collections.abc import Mapping
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Generic, overload
 
+from copartition._confluent_version import REQUIREMENT as _REQUIREMENT
+from copartition._confluent_version import require_librdkafka
 from copartition._requirement import requirement
 
-with requirement(
-    "copartition.confluent needs confluent-kafka", "confluent-kafka", "confluent_kafka"
-):
+with requirement("copartition.confluent needs confluent-kafka", _REQUIREMENT, "confluent_kafka"):
     import confluent_kafka
+
+    require_librdkafka(confluent_kafka)
     from confluent_kafka import cimpl, serializing_producer
 
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
@@ -84,7 +86,7 @@ else:
             def __new__(cls, *_arguments: object, **_keywords: object) -> Self:
                 raise ImportError(
                     f"copartition.confluent.{name} needs confluent_kafka.aio.{name}: "
-                    "pip install --upgrade confluent-kafka"
+                    f"pip install --upgrade {_REQUIREMENT}"
                 ) from cause
 
         return Missing

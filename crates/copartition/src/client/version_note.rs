@@ -41,6 +41,8 @@ pub struct VersionNote {
 enum VersionWarning {
     /// The version is outside the range in [`Client::checked`].
     NotChecked,
+    /// The version belongs to the successor of Python's confluent-kafka, which shares only its name.
+    WithoutLibrdkafka,
     /// The version is older than the row, and no row describes it.
     TooOld,
     /// The version is partial, and also includes releases that this earlier row describes.
@@ -83,6 +85,12 @@ impl VersionNote {
         if self.warning.is_some() { Some(Self { assumption: None, ..self }) } else { None }
     }
 
+    /// Returns whether the version is a rewrite of the client, whose settings are not known.
+    #[doc(hidden)]
+    pub const fn is_rewrite(self) -> bool {
+        matches!(self.warning, Some(VersionWarning::WithoutLibrdkafka))
+    }
+
     /// Returns the note for a name that resolved to `row`, or `None` if there is nothing to warn
     /// about.
     pub(super) fn for_name(name: &ClientName<'_>, row: &'static Client) -> Option<Self> {
@@ -102,6 +110,9 @@ impl VersionWarning {
         let version = version::numeric_part(name.written_version?)?;
         if has_own_versions(name.package) {
             return Some(Self::FrameworkVersion);
+        }
+        if row.name == "confluent-kafka" && version::is_within(Some(version), Some("3"), None) {
+            return Some(Self::WithoutLibrdkafka);
         }
         if !version::is_within(Some(version), row.since, None) {
             return Some(Self::TooOld);
@@ -135,6 +146,11 @@ impl VersionWarning {
         };
         match self {
             Self::NotChecked => write!(f, "this version of {name} was not checked")?,
+            Self::WithoutLibrdkafka => write!(
+                f,
+                "this version of {name} was not checked, and has no librdkafka: it may ignore the \
+                 settings, which are only for version 2"
+            )?,
             Self::TooOld => write!(
                 f,
                 "{name} does this only from {} on, and this version may put keys on other partitions",

@@ -7,6 +7,7 @@ import traceback
 from importlib.util import find_spec
 
 from copartition import Error
+from copartition._confluent_version import REQUIREMENT, require_librdkafka
 from copartition.copy._shared.console import CannotTellError, CopyError, print_note, write_stderr
 from copartition.copy._shared.options import Options, parse_options
 
@@ -48,10 +49,15 @@ def _is_interrupt(error: BaseException | None) -> bool:
 
 
 def _require_client(options: Options) -> None:
-    """Raises `CopyError` if confluent-kafka is missing, or too old for these options."""
+    """Raises `CopyError` if confluent-kafka is missing, too new, or too old for these options."""
     if find_spec("confluent_kafka") is None:
-        raise CopyError("confluent-kafka is missing: pip install confluent-kafka")
+        raise CopyError(f"confluent-kafka is missing: pip install {REQUIREMENT}")
     import confluent_kafka
+
+    try:
+        require_librdkafka(confluent_kafka)
+    except ImportError as error:
+        raise CopyError(str(error)) from None
 
     def parse_version(version: str) -> list[int]:
         return [int(digits) for digits in re.findall(r"\d+", version)]
@@ -63,7 +69,7 @@ def _require_client(options: Options) -> None:
     if parse_version(package) < [2, 5] or parse_version(library) < [2, 10]:
         raise CopyError(
             f"confluent-kafka must be 2.10.0 or later, got {package} with librdkafka {library}: "
-            "pip install --upgrade confluent-kafka"
+            f"pip install --upgrade {REQUIREMENT}"
         )
 
     # Before 2.13, confluent-kafka renews a token only while the program polls.
@@ -71,7 +77,7 @@ def _require_client(options: Options) -> None:
     if uses_token and parse_version(package) < [2, 13]:
         raise CopyError(
             f"for --token-command, confluent-kafka must be 2.13.0 or later, got {package}: "
-            "pip install --upgrade confluent-kafka"
+            f"pip install --upgrade {REQUIREMENT}"
         )
 
 

@@ -12,7 +12,9 @@
 
 use copartition::setting::Value;
 use copartition::version::is_within;
-use copartition::{CLIENTS, Client, Error, Partitioner, client_parts, client_rows, resolve};
+use copartition::{
+    CLIENTS, Client, Error, Partitioner, VersionNote, client_parts, client_rows, resolve,
+};
 
 use super::choice::{Decision, PartitionerChoice, find_winner, remove_overridden};
 use super::facts::{FACTS, Fact, NESTJS_OPTIONS_HINT, Selection, ValuePattern, When};
@@ -36,6 +38,8 @@ pub(super) struct ClientConfig<'a> {
     base_client: Option<&'static str>,
     /// Whether the user named NestJS, which is an alias of kafkajs in the client table.
     is_nestjs: bool,
+    /// Whether the requested version is a rewrite of the client, which the tables do not describe.
+    is_rewrite: bool,
     settings: Vec<Setting<'a>>,
 }
 
@@ -74,7 +78,8 @@ impl<'a> ClientConfig<'a> {
 
         // The plain names of Spring Cloud Stream and Canal resolve to hashes that a setting must
         // turn on. Separate rows describe what they do without that setting.
-        let mut default_row = resolve(client_spec)?.client;
+        let resolved = resolve(client_spec)?;
+        let mut default_row = resolved.client;
         let unconfigured_row = rows
             .iter()
             .find(|row| matches!(row.setting, "no_key_expression" | "no_partition_hash"));
@@ -88,6 +93,7 @@ impl<'a> ClientConfig<'a> {
             default_row,
             base_client: find_base_client(client, &rows),
             is_nestjs: client_spec.to_ascii_lowercase().contains("nestjs"),
+            is_rewrite: resolved.version_note.is_some_and(VersionNote::is_rewrite),
             settings: Vec::new(),
         })
     }
@@ -157,7 +163,9 @@ impl<'a> ClientConfig<'a> {
             .map(|setting| self.build_finding(setting, decision.partitioner))
             .collect();
         // A setting that is not understood could select any partitioner.
-        if findings.iter().flatten().any(|finding| finding.effect == Effect::Unknown) {
+        if self.is_rewrite
+            || findings.iter().flatten().any(|finding| finding.effect == Effect::Unknown)
+        {
             decision = Decision::default();
         }
 
@@ -319,7 +327,12 @@ impl<'a> ClientConfig<'a> {
         setting: &Setting<'_>,
         partitioner: Option<&'static Partitioner>,
     ) -> Option<SettingFinding> {
-        let Assessment { effect, text, source } = self.assess(setting, partitioner)?;
+        let mut assessment = self.assess(setting, partitioner)?;
+        if self.is_rewrite {
+            assessment =
+                Assessment::new(Effect::Unknown, "its effect in this version is not known");
+        }
+        let Assessment { effect, text, source } = assessment;
         Some(SettingFinding { setting: setting.display_name().into(), effect, text, source })
     }
 

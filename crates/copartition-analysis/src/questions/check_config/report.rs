@@ -102,6 +102,15 @@ impl CheckedConfig {
         self.settings.iter().any(|setting| setting.effect == Effect::Unknown)
     }
 
+    /// Returns whether the client's version is a rewrite, which the client table does not describe.
+    fn is_rewrite(&self) -> bool {
+        let Some(version) = &self.version else { return false };
+        let resolved = copartition::resolve(&format!("{}@{version}", self.client));
+        resolved.is_ok_and(|resolved| {
+            resolved.version_note.is_some_and(copartition::VersionNote::is_rewrite)
+        })
+    }
+
     fn has_differing_producers(&self) -> bool {
         self.producers.iter().any(|scope| scope.partitioner != self.partitioner)
     }
@@ -134,6 +143,8 @@ impl CheckedConfig {
     fn describe_key_placement(&self) -> String {
         if let (Some(likeness), Some(selected)) = (&self.likeness, self.partitioner) {
             describe_likeness(likeness, selected)
+        } else if self.is_rewrite() {
+            "cannot tell where keys go: the settings of this version are not known".into()
         } else if self.has_differing_producers() {
             format!("cannot tell where keys go: the {} producers differ", self.producers.len())
         } else if self.has_unknown_setting() {
