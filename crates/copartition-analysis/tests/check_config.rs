@@ -811,3 +811,56 @@ fn the_same_hash_of_different_inputs_is_not_a_match() -> TestResult {
     assert!(by_fields.likeness.is_some_and(|likeness| !likeness.same_keys));
     Ok(())
 }
+
+#[test]
+fn confluents_rust_client_reads_only_its_own_settings() -> TestResult {
+    const CRC32: &str = "confluent-kafka-rust";
+    const MURMUR2: &str = "partitioner.type=Murmur2RandomPartitioner";
+    const IGNORE_KEYS: &str = "partitioner.ignore.keys=true";
+    let default_line =
+        r#"props.insert("partitioner.type".into(), "ConsistentRandomPartitioner".into());"#;
+    let pair = r#"("partitioner.type".to_string(), String::from("Murmur2RandomPartitioner")),"#;
+    let cases: [(&[&str], &str, &[&str]); 13] = [
+        (&["partitioner.type=ConsistentRandomPartitioner"], CRC32, &["used"]),
+        (&[MURMUR2], "java", &["used"]),
+        (&[pair], "java", &["used"]),
+        (&[MURMUR2, "partitioner.ignore.keys=false"], "java", &["used", "used"]),
+        (&["partitioner=murmur2_random"], CRC32, &["ignored"]),
+        (&[r#"p.insert("partitioner".to_owned(), "murmur2".to_owned());"#], CRC32, &["ignored"]),
+        (&["partitioner.class=Murmur2RandomPartitioner"], CRC32, &["ignored"]),
+        (&["partitioner.type=murmur2_random"], CRC32, &["refused"]),
+        (&[IGNORE_KEYS], "java:ignore_keys", &["used"]),
+        (&[IGNORE_KEYS, MURMUR2], "java:ignore_keys", &["used", "ignored"]),
+        (&[IGNORE_KEYS, default_line], "java:ignore_keys", &["used", "ignored"]),
+        (
+            &["partitioner.type=RoundRobinPartitioner", IGNORE_KEYS],
+            "java:round_robin",
+            &["used", "ignored"],
+        ),
+        (&[MURMUR2, "config.set_partitioner(Box::new(Ours))"], "", &["used", "used"]),
+    ];
+    for (settings, partitioner, effects) in cases {
+        let checked = check_config("confluent-kafka-rust", settings)?;
+        let found: Vec<_> =
+            setting_effects(&checked).into_iter().map(|(_, effect)| effect).collect();
+        assert_eq!((partitioner_name(&checked), &*found), (partitioner, effects), "{settings:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_settings_of_confluent_kafka_are_known_only_before_version_3() -> TestResult {
+    for (version, is_known) in
+        [("2", true), ("2.99.0", true), ("3", false), ("3.0.0", false), ("4.4.0", false)]
+    {
+        let client = format!("confluent-kafka@{version}");
+        for settings in [&[][..], &["partitioner=murmur2_random"], &["partitioner.type=x"]] {
+            let checked = check_config(&client, settings)?;
+            assert_eq!(checked.cannot_tell, !is_known, "{client} {settings:?}");
+        }
+        let note = find_matching_settings(&client, "java")?.version_note.unwrap_or_default();
+        assert_eq!(note.contains("only for version 2"), !is_known, "{client}");
+        assert_eq!(Partitioner::named(&client)?.name(), "librdkafka:consistent_random");
+    }
+    Ok(())
+}

@@ -67,7 +67,7 @@ const EXAMPLES: &str = r"Examples:
 
   partition  clients (default settings)                         rule
           5  java, kafka-python, aiokafka, kafkajs and 22 more  murmur2
-          0  librdkafka, confluent-kafka, kcat and 21 more      crc32
+          0  librdkafka, confluent-kafka, kcat and 22 more      crc32
           2  sarama, telegraf, cockroachdb, goka and 2 more     fnv1a-abs
           -  kafka-go
     none: round robin

@@ -143,12 +143,13 @@ impl ClientList {
     }
 
     /// Returns the clients that match a pattern such as `kafkajs` or `sarama@1.61`. The name may be
-    /// any part of the package name. Finding no client is an error.
+    /// any part of the package name, or copartition's whole name for the client. Finding no client is an error.
     pub fn matching(&self, pattern: &str) -> Result<Vec<&Client>> {
         let (name, version) = split_specifier(pattern);
         let matches: Vec<&Client> = self
             .iter()
-            .filter(|client| client.package.contains(name) && client.has_version_prefix(version))
+            .filter(|client| client.package.contains(name) || client.name() == name)
+            .filter(|client| client.has_version_prefix(version))
             .collect();
         if matches.is_empty() {
             return Err(format!("{CLIENT_LIST}: no client has the name {pattern}").into());

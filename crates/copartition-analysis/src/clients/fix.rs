@@ -138,7 +138,9 @@ impl Fix {
         {
             let since =
                 setting.since.map(|since| format!(" {since} and later")).unwrap_or_default();
-            let mut text = format!("{task}. In {client}{since}:\n  {}", setting.text);
+            // Confluent's Rust crate has the same name, and ignores the Python package's settings.
+            let language = if *client == "confluent-kafka" { " for Python" } else { "" };
+            let mut text = format!("{task}. In {client}{language}{since}:\n  {}", setting.text);
             text.extend(setting.describe_condition().map(|condition| format!("\n({condition})")));
             return [text, format!("other clients: {command}")];
         }

@@ -247,8 +247,12 @@ impl Settings {
             Some(_) => self.condition,
             None => self.condition.or(self.snippet_condition()),
         };
+        // Confluent's Rust crate has the same name, and ignores the Python package's settings.
+        let language_note = (self.client == "confluent-kafka")
+            .then_some("this is for Python. For the Rust crate, name confluent-kafka-rust");
         let facts = [
             ("only if", condition.map(Into::into)),
+            ("note", language_note.map(Into::into)),
             ("note", self.version_note.clone()),
             ("other client", self.like_condition.map(describe_target_condition)),
             ("other client", self.like_version_note.clone()),

@@ -10,7 +10,7 @@ use copartition_analysis::{Settings, find_matching_settings};
 use super::page::table;
 
 /// The language and name of each client in the README's table.
-const README_CLIENTS: [(&str, &str); 10] = [
+const README_CLIENTS: [(&str, &str); 11] = [
     ("Python", "confluent-kafka"),
     ("Python", "kafka-python"),
     ("Node.js", "kafkajs"),
@@ -20,6 +20,7 @@ const README_CLIENTS: [(&str, &str); 10] = [
     ("Go", "sarama"),
     ("Go", "franz-go"),
     ("Go", "kafka-go"),
+    ("Rust", "confluent-kafka-rust"),
     ("C, C++", "librdkafka"),
 ];
 
@@ -48,7 +49,7 @@ const PAGES: [Page; 6] = [
 
 /// Notes that follow a client's name in parentheses: a better-known name, its language, or the
 /// condition under which its row applies.
-const CLIENT_NOTES: [(&str, &str); 26] = [
+const CLIENT_NOTES: [(&str, &str); 27] = [
     ("java", "kafka-clients"),
     ("spring-cloud-stream", "with `partitionKeyExpression`"),
     ("beam", "Apache Beam's KafkaIO"),
@@ -66,6 +67,7 @@ const CLIENT_NOTES: [(&str, &str); 26] = [
     ("otel", "OpenTelemetry's Kafka exporter"),
     ("redpanda-connect", "Benthos, with the output `kafka`"),
     ("platformatic", "@platformatic/kafka"),
+    ("confluent-kafka-rust", "the crate confluent-kafka"),
     ("kafka-rust", "Rust"),
     ("brod", "Erlang"),
     ("kafka_ex", "Elixir"),

@@ -85,6 +85,10 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("pykafka", "a callable in the partitioner= argument"),
     ("ruby-kafka", "an object with call(partition_count, message), in the partitioner: argument"),
     ("fluentd", "a field named partition in each record"),
+    (
+        "confluent-kafka-rust",
+        "an implementation of Partitioner, passed to ProducerConfig::set_partitioner",
+    ),
     ("kafka-rust", "an implementation of Partitioner, passed to Builder::with_partitioner"),
     ("brod", "a function of topic, count, key and value, passed instead of the partition"),
     ("kafka_ex", "a KafkaEx.Producer.Partitioner module in the partitioner setting"),

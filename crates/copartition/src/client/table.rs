@@ -34,6 +34,9 @@ const GO_CRC32: &str = "import \"hash/crc32\"";
 const KAFKAJS_PARTITIONERS: &str = "import { Partitioners } from 'kafkajs'\n\
     // In CommonJS: const { Partitioners } = require('kafkajs')";
 
+/// The syntax of an entry in the `HashMap<String, String>` that configures Confluent's Rust client.
+const RUST_MAP_INSERT: &str = r#"props.insert("NAME".into(), "VALUE".into());"#;
+
 /// All known clients, with one row for each version range and setting. A client that is run also
 /// needs a program in `tests/oracle/`, which records its test vectors.
 pub(super) const ROWS: &[Row] = &[
@@ -2267,6 +2270,31 @@ pub(super) const ROWS: &[Row] = &[
         .checked("0.9.0"..="0.19.7")
         .read("fluent/fluent-plugin-kafka 0.9.0 to 0.19.7 out_rdkafka2.rb", DELEGATES_TO_TESTED_CLIENT),
     #[cfg(feature = "digests")]
+    Row::client("confluent-kafka-rust")
+        .short_name("consistent_random")
+        .setting(Setting::named("partitioner.type").value("ConsistentRandomPartitioner").syntax(RUST_MAP_INSERT))
+        .partitioner("confluent-kafka-rust")
+        .default()
+        .checked("1.0.0"..="1.0.0")
+        .run("confluent-kafka 1.0.0"),
+    Row::client("confluent-kafka-rust")
+        .short_name("murmur2_random")
+        .setting(Setting::named("partitioner.type").value("Murmur2RandomPartitioner").syntax(RUST_MAP_INSERT))
+        .partitioner("java")
+        .checked("1.0.0"..="1.0.0")
+        .run("confluent-kafka 1.0.0"),
+    Row::client("confluent-kafka-rust")
+        .short_name("round_robin")
+        .setting(Setting::named("partitioner.type").value("RoundRobinPartitioner").syntax(RUST_MAP_INSERT))
+        .partitioner("java:round_robin")
+        .checked("1.0.0"..="1.0.0")
+        .run("confluent-kafka 1.0.0"),
+    Row::client("confluent-kafka-rust")
+        .short_name("ignore_keys")
+        .setting(Setting::named("partitioner.ignore.keys").value("true").syntax(RUST_MAP_INSERT))
+        .partitioner("java:ignore_keys")
+        .checked("1.0.0"..="1.0.0")
+        .run("confluent-kafka 1.0.0"),
     Row::client("kafka-rust")
         .setting(Setting::code("DefaultPartitioner"))
         .partitioner("kafka-rust")

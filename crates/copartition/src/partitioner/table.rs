@@ -344,6 +344,14 @@ const CLIENT_PARTITIONERS: &[Partitioner] = &[
     ),
     Partitioner::new("ruby-kafka:partition_key", &[], &rule::CRC32, Hashed, Unassigned(Random))
         .with_hashed_input(PartitionKey, "partition_key:"),
+    // Confluent's crate confluent-kafka: librdkafka's hash, with Java's choice for unassigned keys.
+    Partitioner::new(
+        "confluent-kafka-rust",
+        &[],
+        &rule::CRC32,
+        EmptyKey::Unassigned(BuiltIn),
+        Unassigned(BuiltIn),
+    ),
     // kafka-rust/kafka-rust src/producer.rs.
     #[cfg(feature = "digests")]
     Partitioner::new(

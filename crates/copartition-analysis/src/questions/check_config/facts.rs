@@ -98,6 +98,13 @@ const UNIFORM_STICKY: &str = "org.apache.kafka.clients.producer.UniformStickyPar
 const ROUND_ROBIN: &str = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 const PARTITION_ROUTING: &str = "io.debezium.transforms.partitions.PartitionRouting";
 
+// The values of `partitioner.type` with which Confluent's Rust client hashes keys.
+const CONSISTENT_RANDOM: &str = "ConsistentRandomPartitioner";
+const MURMUR2_RANDOM: &str = "Murmur2RandomPartitioner";
+
+/// The explanation for a setting that only tunes the choice of a sticky partition.
+const ONLY_UNASSIGNED: &str = "affects only records whose key is not hashed";
+
 /// The list of fields that Beats hashes. The name ends in `.*` because a list in a file is read as
 /// one setting per item.
 const BEATS_FIELDS: &str = "partition.hash.hash.*";
@@ -454,6 +461,12 @@ pub(super) static FACTS: &[Fact] = &[
              without a key",
         )
         .source("rdkafka 0.39.0, run"),
+    Fact::new("confluent-kafka", "partitioner.type", Refused)
+        .text(
+            "the Python package does not have this setting, and does not start; for Confluent's \
+             Rust crate, name the client confluent-kafka-rust",
+        )
+        .source("confluent-kafka 2.16.2, run"),
     Fact::new("risingwave", "partitioner", Ignored)
         .text("RisingWave has no such option, and does not pass it to librdkafka")
         .source("risingwavelabs/risingwave 3.0.3, src/connector/src/sink/kafka.rs"),
@@ -521,6 +534,42 @@ pub(super) static FACTS: &[Fact] = &[
     Fact::new("librdkafka", "partitioner.availability.timeout.ms", Refused)
         .text("a Java setting, which librdkafka does not have: the client does not start")
         .source("confluent-kafka 2.16.1, run"),
+    // Confluent's Rust client, which has no librdkafka.
+    confluent_rust("partitioner.type", Refused)
+        .value(ValuePattern::NoneOf(&[CONSISTENT_RANDOM, MURMUR2_RANDOM, "RoundRobinPartitioner"]))
+        .text(
+            "must be ConsistentRandomPartitioner, Murmur2RandomPartitioner or \
+             RoundRobinPartitioner; the producer does not start",
+        ),
+    confluent_rust("partitioner.type", Ignored)
+        .value(ValuePattern::OneOf(&[CONSISTENT_RANDOM, MURMUR2_RANDOM]))
+        .when(When::SetTo("partitioner.ignore.keys", "true"))
+        .modifies_other_setting()
+        .text("no effect with partitioner.ignore.keys=true"),
+    confluent_rust("partitioner.ignore.keys", Refused)
+        .value(ValuePattern::NoneOf(&["true", "false"]))
+        .text("must be true or false; the producer does not start"),
+    confluent_rust("partitioner.ignore.keys", Used)
+        .value(ValuePattern::OneOf(&["false"]))
+        .text("the default"),
+    confluent_rust("partitioner.ignore.keys", Ignored)
+        .when(When::SetTo("partitioner.type", "RoundRobinPartitioner"))
+        .text("no effect with RoundRobinPartitioner"),
+    confluent_rust("partitioner", Ignored).text(
+        "a librdkafka setting, which this client ignores without an error: set partitioner.type",
+    ),
+    confluent_rust("partitioner.class", Ignored)
+        .text("a Java setting, which this client ignores without an error: set partitioner.type"),
+    confluent_rust("sticky.partitioning.linger.ms", Ignored)
+        .text("a librdkafka setting, which this client ignores without an error"),
+    confluent_rust("partitioner.adaptive.partitioning.enable", Used).text(ONLY_UNASSIGNED),
+    confluent_rust("partitioner.availability.timeout.ms", Used).text(ONLY_UNASSIGNED),
+    confluent_rust("partitioner.rack.aware", Refused)
+        .value(ValuePattern::OneOf(&["true"]))
+        .when(When::NotSet("client.rack"))
+        .text("requires client.rack; the producer does not start"),
+    confluent_rust("partitioner.rack.aware", Used).text(ONLY_UNASSIGNED),
+    confluent_rust("set_partitioner", Used).selects_custom_code().text("your own code decides"),
     // Go.
     Fact::new("sarama", "Partition", Ignored)
         .when(When::PartitionerIsNot(&["sarama:manual"]))
@@ -792,6 +841,12 @@ const fn librdkafka_whitespace(client: &'static str, setting: &'static str) -> F
         .value(ValuePattern::TrailingWhitespace)
         .text("the value ends with whitespace: remove it, or the client does not start")
         .source("confluent-kafka 2.16.2, run")
+}
+
+/// Starts a fact about a setting of Confluent's Rust client.
+const fn confluent_rust(setting: &'static str, effect: Effect) -> Fact {
+    Fact::new("confluent-kafka-rust", setting, effect)
+        .source("the crate confluent-kafka 1.0.0, run")
 }
 
 /// Returns the fact that a non-empty list of fields makes Beats select `partitioner`.

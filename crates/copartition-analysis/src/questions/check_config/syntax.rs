@@ -7,12 +7,13 @@
 ///
 /// In addition to the notations of [`split_at_separator`], this function accepts:
 ///
-/// - a setter call, such as `props.put("name", "value")`
+/// - a setter call, such as `props.put("name", "value")`, or Rust's `("name".into(), "value".into())`
 /// - kcat's `-X name=value`
 /// - an SQL option, such as `CREATE CHANGEFEED ... WITH name = 'value'`
 pub(super) fn split_name_and_value(line: &str) -> Option<(&str, &str)> {
     if let Some((name, value)) = split_setter_call(line) {
-        return Some((trim_quotes(name), trim_quotes(value)));
+        let [name, value] = [name, value].map(strip_string_conversion).map(trim_quotes);
+        return Some((name, value));
     }
 
     let mut text = line.strip_prefix("-X ").unwrap_or(line);
@@ -25,15 +26,26 @@ pub(super) fn split_name_and_value(line: &str) -> Option<(&str, &str)> {
     split_at_separator(text)
 }
 
-/// Returns the two arguments of a call such as `props.put("name", "value")`, with their quotes.
+/// Returns the two arguments of a call such as `props.put("name", "value")`, with their quotes. A
+/// pair without a call, which Rust uses to fill a map, counts too.
 fn split_setter_call(line: &str) -> Option<(&str, &str)> {
-    const SETTERS: [&str; 5] = [".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
+    const SETTERS: [&str; 6] = [".insert(", ".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
 
+    if line.starts_with("(\"") {
+        return line.strip_prefix('(')?.strip_suffix(')')?.split_once(", ");
+    }
     let (receiver, arguments) = SETTERS.iter().find_map(|setter| line.split_once(setter))?;
     if receiver.contains([' ', '=']) {
         return None;
     }
     arguments.strip_suffix(')')?.split_once(", ")
+}
+
+/// Removes the call that turns a literal into a `String` in Rust, as in `"name".to_string()`.
+fn strip_string_conversion(text: &str) -> &str {
+    let suffixes = [".into()", ".to_owned()", ".to_string()"];
+    let literal = suffixes.iter().find_map(|suffix| text.strip_suffix(suffix));
+    literal.or_else(|| text.strip_prefix("String::from(")?.strip_suffix(')')).unwrap_or(text)
 }
 
 /// Splits `name=value`, `name => value`, `name: value`, `name(value)` or `name {value}` at the
