@@ -56,6 +56,7 @@ test('a client that changed has a row for each range of versions', () => {
 })
 
 test('a setting is found', () => {
+  assert.equal(settings('node-rdkafka', 'java+before=:').condition, null)
   const { hook, condition, ...found } = settings('librdkafka', 'BuiltInPartitioner')
   assert.match(condition, /rd_kafka_topic_new/)
   assert.equal(typeof hook, 'string')

@@ -38,18 +38,13 @@ const FASTSTREAM_CONDITION: &str = "it runs on CPython, and sends each record wi
 
 /// The conditions for drop-in partitioners, by client name.
 const DROP_IN_CONDITIONS: &[(&str, &str)] = &[
-    ("confluent-kafka-javascript", WRAPPED_PRODUCER_CONDITION),
     ("debezium", CONNECT_CONDITION),
     ("faststream.kafka", FASTSTREAM_CONDITION),
     ("kafka-connect", CONNECT_CONDITION),
-    ("node-rdkafka", WRAPPED_PRODUCER_CONDITION),
     ("platformatic", "the client has version 1.33.0 or later: older ones do not pass it the key"),
 ];
 /// The condition for Kafka Connect, whose drop-in settings contain a placeholder.
 const CONNECT_CONDITION: &str = "you replace TOPIC with the name of the topic";
-/// The condition for Node.js drop-ins that return a new producer object.
-const WRAPPED_PRODUCER_CONDITION: &str = "producer is declared with let, and all your code sends with its new value: \
-    the original object keeps its old partitioner";
 
 /// Returns the condition for a client's drop-in partitioner, if it has one.
 pub(super) fn for_drop_in(client: &str) -> Option<&'static str> {

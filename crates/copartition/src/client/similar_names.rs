@@ -9,7 +9,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 /// The maximum number of names in one hint.
-const MAX_SUGGESTIONS: usize = 4;
+const MAX_SUGGESTIONS: usize = 5;
 /// The number of characters of a name that are compared. No known name is longer.
 const MAX_NAME_LENGTH: usize = 80;
 /// The letter keys of an English keyboard. Each row starts a little further right than the one
