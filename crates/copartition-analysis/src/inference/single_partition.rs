@@ -1,8 +1,8 @@
 //! Recognizes a topic that grew from one partition, which is Kafka's default count.
 //!
 //! Every rule fits one partition, so the search in `mixture` cannot find the records from that
-//! time, and they can drown the later ones. A producer that always names partition 0 leaves the
-//! same records, so only timestamps can tell the two causes apart.
+//! time, and they can drown the later ones. A producer that wrote only to partition 0 for a while
+//! leaves exactly the same records, so the report names that cause too.
 //!
 //! The [glossary](crate#glossary) defines *observation* and *component*.
 
@@ -19,12 +19,12 @@ use super::search_space::common_hypotheses;
 use super::significance::{count_distinct_predictions, exact_fit_p_value};
 use crate::observed::Span;
 
-/// Returns the components of a topic that grew from one partition, or `None` if the timestamps do
-/// not show that. The arguments are those of [`find_mixture`].
+/// Returns the components of a topic that grew from one partition, or `None` if the timestamps and
+/// offsets do not show that. The arguments are those of [`find_mixture`].
 ///
 /// Too many keys for chance must be on partition 0 before any other partition has records. They
 /// become a component with the count 1, unless keys are still misplaced there after a metadata
-/// refresh. If the other partitions begin at noon, that may continue until 12:05. If it continues
+/// refresh. If the other partitions begin at noon, that may continue until 12:10. If it continues
 /// until 13:00, a producer chooses partition 0, and all misplaced records stay unexplained.
 pub(super) fn find_growth_from_one(
     observations: &[&Observation<'_>],
@@ -33,7 +33,7 @@ pub(super) fn find_growth_from_one(
 ) -> Option<MixtureFit> {
     let (mut on_zero, on_others): (Vec<_>, Vec<_>) =
         observations.iter().copied().partition(|observation| observation.partition == 0);
-    let grown = combined_activity(&on_others)?.period;
+    let grown = find_grown_period(&on_others)?;
     if early_keys_p_value(&on_zero, grown.first, partition_count) > MAX_COMPONENT_P_VALUE {
         return None;
     }
@@ -73,7 +73,7 @@ pub(super) fn find_small_growth_from_one(
 ) -> Option<MixtureFit> {
     let (mut on_zero, on_others): (Vec<_>, Vec<_>) =
         observations.iter().copied().partition(|observation| observation.partition == 0);
-    let grown = combined_activity(&on_others)?.period;
+    let grown = find_grown_period(&on_others)?;
     let mut later = observations.to_vec();
     later.retain(|observation| is_after_refresh(observation, grown));
 
@@ -92,6 +92,22 @@ pub(super) fn find_small_growth_from_one(
     let components =
         vec![ComponentFit::new(new, &fits, &later), ComponentFit::new(old, &[old], &on_zero)];
     Some(MixtureFit { components, p_value })
+}
+
+/// Returns the period of the records outside partition 0, if it is known when they began.
+fn find_grown_period(on_others: &[&Observation<'_>]) -> Option<Span> {
+    if is_start_missing(on_others) {
+        return None;
+    }
+    Some(combined_activity(on_others)?.period)
+}
+
+/// Returns whether the records have offsets, but none is the first of its partition. Earlier
+/// records were then deleted or not read, so the partitions may be older than they seem.
+fn is_start_missing(observations: &[&Observation<'_>]) -> bool {
+    let occurrences = observations.iter().flat_map(|observation| &observation.occurrences);
+    let lowest_offset = occurrences.filter_map(|occurrence| occurrence.first().offset).min();
+    lowest_offset.is_some_and(|offset| offset > 0)
 }
 
 /// Returns whether an observation has records that a producer with the old count cannot explain.
@@ -114,7 +130,8 @@ fn early_keys_p_value(on_zero: &[&Observation<'_>], time: i64, count: PartitionC
 /// Returns whether growth from one partition is a possible cause that the records do not prove.
 ///
 /// A rule must fit all records outside partition 0. If there are timestamps, partition 0 must also
-/// have begun first, and the inference must have found nothing else.
+/// have begun first. If the inference has found a rule too, the other partitions' first records
+/// must be missing, since they would have decided the question.
 pub(super) fn may_have_grown_from_one(
     inference: &Inference,
     observations: &[&Observation<'_>],
@@ -122,15 +139,15 @@ pub(super) fn may_have_grown_from_one(
     if inference.unexplained_share == 0.0 {
         return false;
     }
-    if !inference.components.is_empty() {
-        return inference.period().is_none() && inference.residual.only_partition == Some(0);
-    }
 
     let count = inference.partition_count;
     let (on_zero, on_others): (Vec<_>, Vec<_>) =
         observations.iter().copied().partition(|observation| observation.partition == 0);
-    find_probable_rule(&on_others, count).is_some()
-        && combined_activity(&on_others).is_none_or(|grown| {
-            early_keys_p_value(&on_zero, grown.period.first, count) <= MAX_P_VALUE
-        })
+    let has_begun_on_zero = combined_activity(&on_others)
+        .is_none_or(|grown| early_keys_p_value(&on_zero, grown.period.first, count) <= MAX_P_VALUE);
+    if inference.components.is_empty() {
+        return has_begun_on_zero && find_probable_rule(&on_others, count).is_some();
+    }
+    inference.residual.only_partition == Some(0)
+        && (inference.period().is_none() || (has_begun_on_zero && is_start_missing(&on_others)))
 }

@@ -120,3 +120,21 @@ fn the_records_of_a_producer_on_partition_0_do_not_date_another_producer() -> Te
     }
     Ok(())
 }
+
+#[test]
+fn growth_is_only_a_possible_cause_unless_another_partition_starts_at_offset_0() -> TestResult {
+    for (whole_partition, is_claimed) in [(0, false), (3, true)] {
+        let mut topic = grown_on(15, [JAVA]).to_topic()?;
+        topic.records.retain(|record| record.offset > 0 || record.partition == whole_partition);
+        assert_eq!(is_called_grown(&topic)?, is_claimed);
+
+        let sentence = commands::identify(&topic)?.text_at("/sentence")?;
+        let expected = if is_claimed {
+            "or at first a producer wrote only to partition 0"
+        } else {
+            "cannot tell whether the topic grew from 1 partition"
+        };
+        assert_contains(&sentence, expected);
+    }
+    Ok(())
+}

@@ -417,6 +417,9 @@ impl Inference {
         {
             text += &format!(", now {partition_count}");
         }
+        if self.partition_counts().contains(&1) {
+            text += " (or at first a producer wrote only to partition 0)";
+        }
         Some(text)
     }
 

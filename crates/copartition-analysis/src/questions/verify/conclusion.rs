@@ -62,7 +62,9 @@ impl VerifyAnalysis {
         let elsewhere = misplaced_inference.map(|inference| {
             let fixes = Advice::new(misplaced, &inference, &Health::default()).fixes;
             let sentence = if diagnosis.is_some_and(|topic| self.are_from_one_partition(topic)) {
-                "the misplaced records are from the time when the topic had 1 partition".into()
+                "the misplaced records are from the time when the topic had 1 partition, or when a \
+                 producer wrote only to partition 0"
+                    .into()
             } else {
                 describe_wrong_records(&inference, misplaced)
             };
