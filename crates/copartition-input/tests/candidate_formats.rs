@@ -756,3 +756,51 @@ fn a_minus_sign_is_not_part_of_a_guessed_format() {
         assert_eq!((result.metadata[0].offset, result.metadata[40].offset), (None, Some(5)));
     }
 }
+
+#[test]
+fn a_message_after_a_logged_key_is_an_error_that_names_its_line() {
+    let records = orders();
+    let lines = |start, ending, records: &[(String, u32)]| {
+        render("", &format!("10:00:00 {start}: partition=$P, key=$K{ending}"), records)
+    };
+    let mut error_count = 0;
+    for ending in [": timeout", ", error=timeout", " (attempt 3)"] {
+        for index in 0..records.len() {
+            let (before, after) = records.split_at(index);
+            let failed = lines("ERROR Failed", ending, &after[..1]);
+            let text = lines("INFO Got", "", before) + &failed + &lines("INFO Got", "", after);
+            match read(&text) {
+                Err(error) => {
+                    let error = error.to_string();
+                    let names_line = error.contains(&format!(":{}: ", index + 1));
+                    assert!(names_line || error.contains("cannot tell"), "{error}");
+                    error_count += 1;
+                }
+                // The longer key can fit the same partition, and then causes no false fault.
+                Ok(result) => {
+                    let count = PartitionCount::new(12).unwrap();
+                    let java = copartition::Partitioner::named("java").unwrap().rule().unwrap();
+                    for (key, partition) in result.records() {
+                        assert_eq!(java.partition(key.as_bytes(), count), partition, "{key}");
+                    }
+                }
+            }
+        }
+    }
+    assert!(error_count >= 90, "{error_count}");
+}
+
+#[test]
+fn a_logged_key_on_a_wrong_partition_is_read_if_it_looks_like_the_others() {
+    let count = PartitionCount::new(12).unwrap();
+    let java = copartition::Partitioner::named("java").unwrap().rule().unwrap();
+    // The misplaced record has the first name.
+    for names in [&["Paris"][..], &["New York"], &["New York", "Paris", "Rome"]] {
+        let keys = (0..60).map(|number| format!("{}{number}", names[number % names.len()]));
+        let mut records: Records =
+            keys.map(|key| (key.clone(), java.partition(key.as_bytes(), count))).collect();
+        records[30].1 = (records[30].1 + 1) % 12;
+        let text = render("", "INFO Got: partition=$P, key=$K", &records);
+        assert_eq!(read(&text).unwrap().records(), records, "{names:?}");
+    }
+}

@@ -37,6 +37,8 @@ pub struct RuleFit {
     pub hashed_form: HashedForm,
     /// How many of the checked observations the rules explain.
     pub explained: usize,
+    /// How many of them the first rule explains by itself.
+    pub explained_by_first: usize,
     /// How many distinct observations were checked: at most a few hundred.
     pub checked: usize,
 }
@@ -205,7 +207,15 @@ impl FitTest<'_> {
         explained: usize,
     ) -> RuleFit {
         let rules = [first].into_iter().chain(second).map(|hypothesis| hypothesis.rule).collect();
-        RuleFit { rules, hashed_form: first.form, explained, checked: self.sample.len() }
+        let explained_by_first =
+            self.sample.iter().filter(|observation| first.explains(observation)).count();
+        RuleFit {
+            rules,
+            hashed_form: first.form,
+            explained,
+            explained_by_first,
+            checked: self.sample.len(),
+        }
     }
 }
 

@@ -34,7 +34,7 @@ const MAX_KEY_BYTES: usize = 1024;
 /// accepts fewer rules, so more doubtful records are contradicted.
 const MIN_STANDARD_DEVIATIONS: f64 = 4.0;
 /// How many keys a rule must explain in any case, unless there are fewer keys in total.
-const MIN_EXPLAINED_KEYS: usize = 4;
+pub(super) const MIN_EXPLAINED_KEYS: usize = 4;
 
 impl FirstRecords {
     pub(super) fn new(partition_count: Option<PartitionCount>) -> Self {
@@ -110,7 +110,7 @@ impl FirstRecords {
 /// Returns the rules that explain the most keys, then those that explain the most remaining keys,
 /// and so on. Related rules agree on half of all keys, so a rule gets no credit for the keys of a
 /// better one.
-fn find_explaining_rules(
+pub(super) fn find_explaining_rules(
     keys: &[(Vec<u8>, u32)],
     partition_count: PartitionCount,
 ) -> Vec<&'static Rule> {

@@ -45,6 +45,7 @@ mod ksql;
 mod line_format;
 mod log_lines;
 mod null_words;
+mod one_word_keys;
 #[cfg_attr(not(feature = "parquet"), path = "no_parquet.rs")]
 mod parquet;
 #[cfg(feature = "parquet")]

@@ -301,10 +301,11 @@ impl RecordBuilder {
 
         // Only the first records and doubtful ones take the slow path. `row.shape` is the parser's
         // fingerprint of the record's structure, and `unterminated_slot` marks a field that the end
-        // of the input may have truncated.
+        // of the input may have truncated. In a guessed log, any record can be doubtful.
         if self.first_records.wants_more()
             || self.first_records.has_different_shape(row.shape)
             || row.unterminated_slot.is_some()
+            || self.mapping.one_word_keys.is_some()
         {
             let is_known = has_key && !matches!(outcome, KeyOutcome::Lost(_));
             let key = batch.key_buffer().get(key_start..).filter(|key| is_known && !key.is_empty());
@@ -425,7 +426,8 @@ impl RecordBuilder {
     /// fingerprint of its structure) differs from the first record's, so that its key may be in
     /// another field. It is accepted unless the first records *contradict* it, which means that no
     /// partitioning rule that explains them maps its key to its partition. Nothing is contradicted
-    /// without a partition count or an earlier key.
+    /// without a partition count or an earlier key. A log's key that may include a message counts
+    /// as contradicted too.
     ///
     /// With `ReadPurpose::KeysAndPartitions`, a contradicted record is skipped if it may be
     /// truncated, and is an error otherwise. With other purposes it is kept, and counted for a
@@ -446,7 +448,12 @@ impl RecordBuilder {
                 // The key, or one field of a key that has several.
                 slot => matches!(slot, Some(KEY_SLOT | FIXED_SLOT_COUNT..)),
             };
-            if (has_other_shape || may_be_truncated) && first_records.contradicts(key, partition) {
+            let one_word_keys = self.mapping.one_word_keys.as_ref();
+            let is_contradicted = one_word_keys
+                .is_some_and(|keys| keys.may_include_message(key, partition))
+                || ((has_other_shape || may_be_truncated)
+                    && first_records.contradicts(key, partition));
+            if is_contradicted {
                 if options.purpose != ReadPurpose::KeysAndPartitions {
                     self.counts.doubtful_records += 1;
                     self.counts.first_doubtful_line.get_or_insert(row.line);

@@ -9,6 +9,7 @@ use copartition::{PartitionCount, Rule};
 use copartition_analysis::RuleFit;
 
 use super::sample::SampledKeys;
+use crate::formats::first_records::MIN_EXPLAINED_KEYS;
 
 /// Largest probability that repeated keys have the same partitions by coincidence, at which the
 /// keys still count as determining their partitions. A lower value needs more repeated keys.
@@ -86,10 +87,16 @@ pub(super) fn java_rule() -> Option<&'static Rule> {
 }
 
 /// Describes a fit, as in "murmur2 explains the partitions of 98 of 100 sampled keys".
+///
+/// A second rule is left out if it adds so few keys that one of the many rules fits them by chance.
 pub(super) fn describe_fit(fit: &RuleFit) -> String {
-    let rules: Vec<_> = fit.rules.iter().map(|rule| rule.name()).collect();
+    let mut rules: Vec<_> = fit.rules.iter().map(|rule| rule.name()).collect();
+    let (mut explained, checked) = (fit.explained, fit.checked);
+    if rules.len() > 1 && explained - fit.explained_by_first < MIN_EXPLAINED_KEYS {
+        rules.truncate(1);
+        explained = fit.explained_by_first;
+    }
     let verb = if rules.len() == 1 { "explains" } else { "explain" };
-    let (explained, checked) = (fit.explained, fit.checked);
     format!(
         "{} {verb} the partitions of {explained} of {checked} sampled keys",
         rules.join(" and ")

@@ -17,6 +17,7 @@ use crate::formats::dump_tools;
 use crate::formats::field_mapping::FieldMapping;
 use crate::formats::input_head::InputHead;
 use crate::formats::key_encoding::KeyEncoding;
+use crate::formats::one_word_keys::OneWordKeys;
 
 /// Returns the selected candidate with its mapping adjusted to the sample.
 pub(super) fn refine_candidate(
@@ -28,6 +29,11 @@ pub(super) fn refine_candidate(
     mapping.date_order = mapping.date_order.or_else(|| sample.date_order());
     mapping.may_have_decoded_json = has_unconfirmed_json_keys(mapping, sample);
     mapping.hashed_null_words = find_hashed_null_words(mapping, sample);
+    if candidate.has_open_ended_keys {
+        mapping.one_word_keys = sample.decoded_keys(mapping).and_then(|keys| {
+            OneWordKeys::find(&observations(&keys), mapping.options.partition_count)
+        });
+    }
 
     // The user can confirm a guessed key position by passing these flags.
     mapping.confirming_flags = candidate
