@@ -288,6 +288,26 @@ def test_spread_says_that_observed_overrides_the_partitioner() -> None:
     assert str(copartition.spread(keys, 6, "java+before=:")).startswith("all records are on partition")
 
 
+def test_spread_mentions_java_only_if_it_was_named() -> None:
+    keys, observed = [f"shop:{number}" for number in range(120)], list(range(6)) * 20
+    unnamed = copartition.spread(keys, 6, observed=observed)
+    assert str(unnamed).startswith("the load is even")
+    assert "was not applied" not in unnamed.report
+    assert "not by java" in str(copartition.spread(keys, 6, "java", observed=observed))
+    assert "not by java" in str(copartition.spread(keys, 6, partitioner="java", observed=observed))
+
+
+@pytest.mark.parametrize(("idle", "is_even"), [(249, False), (250, True)])
+def test_a_load_with_a_nearly_idle_partition_is_not_called_even(idle: int, is_even: bool) -> None:
+    # Java puts these keys on the partitions 1, 2 and 0 of 3.
+    keys, counts = ["kunci-1", "kunci-2", "kunci-3"], [1400, 1600 - idle, idle]
+    spread = copartition.spread(keys, 3, weights=counts)
+    choice = copartition.choose_key({"id": keys, "count": counts}, 3, weight="count").keys[0]
+    for sentence in (str(spread), choice.sentence):
+        assert ("even" in sentence) == is_even, sentence
+        assert ("8.3% to 46.7% of the records" in sentence) != is_even, sentence
+
+
 def test_since_is_a_point_in_time() -> None:
     at = datetime(2026, 11, 30, 2, 10, 8, tzinfo=timezone(timedelta(hours=2)))
     milliseconds = 1_796_004_608_000 - 2 * 3_600_000

@@ -10,6 +10,7 @@ from copartition import _native
 from copartition._deprecated.keywords import takes_unkeyed
 from copartition._events import json_events
 from copartition._result import Answer
+from copartition._unnamed_partitioner import passes_none_if_unnamed
 from copartition.results import (
     CheckedConfig,
     Compared,
@@ -293,6 +294,7 @@ def plan(
 
 
 @takes_unkeyed
+@passes_none_if_unnamed
 def spread(
     keys: Keys,
     partitions: SupportsIndex,

@@ -12,6 +12,7 @@ import copartition
 from copartition import Partitioner, Topic
 from copartition._native import DropIn
 from copartition._requirement import requirement
+from copartition._unnamed_partitioner import passes_none_if_unnamed
 
 with requirement(
     "copartition.spark needs PySpark 4.1 or later and pyarrow",
@@ -158,6 +159,7 @@ def split_keys(
     )
 
 
+@passes_none_if_unnamed
 def spread(
     frame: DataFrame,
     partitions: int,

@@ -208,7 +208,7 @@ pub(crate) fn spread(
 ) -> PyResult<AnalysisOutput> {
     let count = asked.partition_count()?;
     let options = SpreadOptions {
-        partitioner: asked.get("partitioner", extract_partitioner)?,
+        partitioner: asked.get_nullable("partitioner", extract_partitioner)?,
         unassigned: asked.get("unassigned", extract_assigner)?,
         seed: asked.get("seed", |value, name| {
             integer::extract_in_range(value, name, 0..=i64::MAX as u64)

@@ -412,6 +412,7 @@ impl ChooseKeyAnalysis {
             keys_exact: key_totals.keys_exact,
             records_per_key: (distinct_keys > 0).then(|| keyed_records / distinct_keys as f64),
             skew: totals.skew,
+            idle_load: totals.describe_idle_load(),
             max_balanced_partitions: key_totals
                 .key_weight
                 .map_or(0, |weight| weight.most_even_partitions),

@@ -76,6 +76,9 @@ pub struct PossibleKey {
     /// keys. Null if no entity has several records. It is an estimate if the result has
     /// sampled_entities.
     pub split_entities: Option<f64>,
+    /// The range of the partitions' loads in words, if one partition would be nearly idle.
+    #[serde(skip)]
+    pub(super) idle_load: Option<String>,
     /// The highest likelihood that one of the fields holds amounts, such as prices.
     #[serde(skip)]
     pub(super) amount_likelihood: AmountLikelihood,

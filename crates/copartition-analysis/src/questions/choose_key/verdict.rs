@@ -253,17 +253,22 @@ impl PossibleKey {
     /// Describes which records a good key keeps in order.
     fn describe_good_key(&self, choice: &KeyChoice) -> String {
         if self.is_current_key() {
-            return "the current key gives an even load, and keeps records with the same key in order".into();
+            let order = "keeps records with the same key in order";
+            return match &self.idle_load {
+                Some(load) => format!("the current key {order}; {load}"),
+                None => format!("the current key gives an even load, and {order}"),
+            };
         }
+        let load = self.idle_load.as_deref().unwrap_or("even load");
         let key = self.joined_fields();
         match &choice.entity {
             Some(entity) if *entity != key => {
-                format!("even load; keeps the order of each {key}, and so of each {entity}")
+                format!("{load}; keeps the order of each {key}, and so of each {entity}")
             }
             None if self.fields.len() > 1 => {
-                format!("even load; keeps order only within each {key}")
+                format!("{load}; keeps order only within each {key}")
             }
-            _ => format!("even load; keeps the order of each {key}"),
+            _ => format!("{load}; keeps the order of each {key}"),
         }
     }
 

@@ -107,6 +107,9 @@ const MAX_EVEN_RATIO: f64 = 1.2;
 /// Raising it explains skew for fewer topics. `choose-key` has the same limit in `MIN_FAIR_SKEW`.
 const MAX_ACCEPTABLE_SKEW: f64 = 1.5;
 
+/// The share of the mean below which a partition is nearly idle, so that no report calls the load even.
+const MIN_BUSY_FRACTION: f64 = 0.25;
+
 /// The number of records that `spread` needs to judge skew or keys. With fewer, it says "cannot
 /// tell" instead of naming a cause or a problem.
 pub(super) const MIN_RECORDS_TO_JUDGE: u64 = 100;
@@ -160,6 +163,17 @@ impl RecordTotals {
             && self.min > 0
             && self.max as f64 <= MAX_ACCEPTABLE_SKEW * self.mean;
         self.is_even() || is_skew_mild
+    }
+
+    /// Describes the load of the emptiest and the fullest partition, if one is nearly idle.
+    ///
+    /// That applies to partitions with 140, 136 and 24 records, but not with 140, 135 and 25.
+    pub(crate) fn describe_idle_load(&self) -> Option<String> {
+        if self.min as f64 >= MIN_BUSY_FRACTION * self.mean {
+            return None;
+        }
+        let [low, high] = [self.min, self.max].map(|records| self.format_placed_share(records));
+        Some(format!("the {} partitions have {low} to {high} of the records", self.partitions))
     }
 
     /// Returns the exit status. `spread` never fails, because an uneven load is not a fault.
@@ -256,6 +270,9 @@ impl RecordTotals {
             return (Severity::Ok, headline);
         }
         if may_be_chance && self.is_even_enough() {
+            if let Some(figures) = self.describe_idle_load() {
+                return (Severity::Ok, figures);
+            }
             let skew = max as f64 / mean;
             let headline = format!(
                 "the load is even enough: the fullest of {partitions} partitions has {skew:.1} \
