@@ -129,7 +129,7 @@ pub(super) fn compare_size(
          limit above that size instead, with room to grow. {condition} this command omits remote \
          segments: add the broker metric RemoteLogSizeBytes of NEW. If a hosted service refuses \
          the command, use its size metrics. Until you know the size, it is safe to keep \
-         retention.bytes=-1."
+         retention.bytes=-1, as long as the disk has room."
     );
     let command = "kafka-log-dirs.sh --bootstrap-server BROKER --describe --topic-list NEW";
     Some(Instruction::new(text).with_command(SuggestedCommand::KafkaTool(command.into())))
