@@ -81,7 +81,8 @@ inline std::string key_i64(std::int64_t value) {
     return std::string(bytes(serialized));
 }
 
-namespace detail {
+// The prefix keeps `using namespace copartition` from colliding with a program's own `detail`.
+namespace cop_detail {
 
 /** Views integers as the type of the same width that the C functions take. The bits are the same. */
 template <class Target, class Value> const Target *as_integers(const Value *values) {
@@ -91,16 +92,16 @@ template <class Target, class Value> const Target *as_integers(const Value *valu
     return reinterpret_cast<const Target *>(values);
 }
 
-} // namespace detail
+} // namespace cop_detail
 
 /** Returns a view of contiguous 32-bit integers as a batch of keys, serialized by key_i32. */
 template <class Container> cop_keys keys_i32(const Container &values) {
-    return cop_keys_i32(detail::as_integers<std::int32_t>(std::data(values)), std::size(values));
+    return cop_keys_i32(cop_detail::as_integers<std::int32_t>(std::data(values)), std::size(values));
 }
 
 /** Returns a view of contiguous 64-bit integers as a batch of keys, serialized by key_i64. */
 template <class Container> cop_keys keys_i64(const Container &values) {
-    return cop_keys_i64(detail::as_integers<std::int64_t>(std::data(values)), std::size(values));
+    return cop_keys_i64(cop_detail::as_integers<std::int64_t>(std::data(values)), std::size(values));
 }
 
 /** A client's partitioner. Copies are cheap, and any number of threads may share one. */

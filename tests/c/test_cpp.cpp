@@ -16,6 +16,15 @@
         }                                                                                         \
     } while (0)
 
+// A program's own `detail` must stay unambiguous under `using namespace`.
+namespace detail {
+constexpr int partitions = 6;
+}
+namespace program {
+using namespace copartition;
+static_assert(detail::partitions == 6);
+} // namespace program
+
 // Returns the error that `call` throws, and fails the test if it throws none.
 template <class Call> copartition::error catch_error(Call call) {
     try {
