@@ -29,6 +29,7 @@ const { openPlacements } = require('./librdkafka_placement.cjs')
 /** @typedef {import('./serialized_records.cjs').SerializedRecord} SerializedRecord */
 
 const DROP_IN = { name: 'setPartitioner', defaultName: DEFAULT_NAME, fetchesCounts: true }
+const NO_METADATA = { topics: [] }
 
 /**
  * Makes the producer use a partitioner, and returns it. `confluent.d.ts` has the details.
@@ -48,6 +49,9 @@ function setPartitioner(producer, partitioner, options) {
   let client
   /** @type {Router | undefined} */
   let router
+  // A dependent admin client updates librdkafka's metadata, so the counts from `connect` can be
+  // older than the client's. A spy on that method stays in place, and counts as such a client.
+  let hasAdmin = Object.hasOwn(producer, 'dependentAdmin')
   /** @param {string} topic */
   const isLeftToClient = (topic) => placements.placementOf(topic).isSetIn(client.globalConfig)
 
@@ -56,6 +60,10 @@ function setPartitioner(producer, partitioner, options) {
     if (!current || current === client) return
 
     router = new ConfluentRouter(producer, placements)
+    const { counts } = router
+    /** @type {(info: unknown, metadata: import('./librdkafka_client.cjs').Metadata) => void} */
+    const onReady = (_, metadata) => counts.setInitialCounts(hasAdmin ? NO_METADATA : metadata)
+    current.once('ready', onReady)
     interceptRecords(current, router, isLeftToClient)
     interceptOrderedMethods(current, router)
     shareCredentials(current, router.admin)
@@ -80,6 +88,14 @@ function setPartitioner(producer, partitioner, options) {
     attach()
     return result
   })
+
+  if (!hasAdmin) {
+    interceptMethod(producer, 'dependentAdmin', (createAdmin, ...args) => {
+      hasAdmin = true
+      router?.counts.setInitialCounts(NO_METADATA)
+      return createAdmin(...args)
+    })
+  }
 
   // A decorator that is already installed runs after this interceptor, and may still add keys.
   const isDecorated = Object.hasOwn(producer, 'send')

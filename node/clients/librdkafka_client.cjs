@@ -27,6 +27,7 @@
 /**
  * @typedef {object} Limits The limits of a producer. `Infinity` means that there is no limit.
  * @property {number} refresh The milliseconds between two refreshes of a topic's metadata.
+ * @property {number} maxAge The milliseconds after which librdkafka drops a topic's cached metadata.
  * @property {number} propagation The milliseconds to wait for a missing topic to appear.
  * @property {number} delivery The milliseconds after which an undelivered record fails.
  * @property {number} records The largest number of queued records.
@@ -89,8 +90,10 @@ function limitsOf(client) {
   // A transactional producer's delivery timeout defaults to its transaction timeout.
   const isTransactional = Boolean(settings.get('transactional.id'))
   const defaultDeliveryMs = isTransactional ? getInteger('transaction.timeout.ms', 60_000) : 300_000
+  const refreshMs = getInteger('topic.metadata.refresh.interval.ms', 300_000)
   return {
-    refresh: toLimit(getInteger('topic.metadata.refresh.interval.ms', 300_000)),
+    refresh: toLimit(refreshMs),
+    maxAge: getInteger('metadata.max.age.ms', refreshMs > 0 ? 3 * refreshMs : 900_000),
     propagation: getInteger('topic.metadata.propagation.max.ms', 30_000),
     delivery: toLimit(getInteger('message.timeout.ms', defaultDeliveryMs)),
     records: toLimit(getInteger('queue.buffering.max.messages', 100_000)),

@@ -43,6 +43,9 @@ class PartitionCounts {
   #getLimits
   /** @type {Map<string, TopicEntry>} */
   #topics = new Map()
+  /** @type {Map<string, number>} The counts of all topics at the time of `connect`. */
+  #initialCounts = new Map()
+  #initialCountsExpireAt = 0
   /** @type {Promise<unknown> | undefined} The end of the queue of requests, for all topics. */
   #lastRequest
   #timeoutMs = SHORT_TIMEOUT_MS
@@ -53,7 +56,7 @@ class PartitionCounts {
    * @param {(topic: string, timeoutMs: number) => Promise<number>} requestCount Asks the brokers
    *   for a topic's partition count. The result 0 means that the topic is missing.
    * @param {() => import('./librdkafka_client.cjs').Limits} getLimits Returns the producer's
-   *   settings, of which this class uses the refresh interval and the propagation time. It is a
+   *   settings, of which this class uses the metadata's time limits and the propagation time. It is a
    *   function because they may be unknown until the producer connects.
    */
   constructor(requestCount, getLimits) {
@@ -67,6 +70,11 @@ class PartitionCounts {
    * @param {string} topic
    */
   known(topic) {
+    if (!this.#topics.has(topic) && performance.now() < this.#initialCountsExpireAt) {
+      const count = this.#initialCounts.get(topic)
+      // A new entry is overdue, so the current count is requested below.
+      if (count) this.#getOrCreateEntry(topic).count = count
+    }
     const entry = this.#topics.get(topic)
     if (entry?.count === undefined) return undefined
     // A request that finds the client disconnected sets no new timer. The client may have connected
@@ -135,6 +143,18 @@ class PartitionCounts {
    */
   refreshIfStale(topic, errorCode) {
     if (errorCode === CODES.UNKNOWN_PARTITION) this.refresh(topic)
+  }
+
+  /**
+   * Lets a topic's first records use the metadata that the client fetched while it connected.
+   * librdkafka does the same, so the counts expire no later than its cache.
+   *
+   * @param {import('./librdkafka_client.cjs').Metadata} metadata
+   */
+  setInitialCounts({ topics }) {
+    const { refresh, maxAge } = this.#getLimits()
+    this.#initialCounts = new Map(topics.map(({ name, partitions }) => [name, partitions.length]))
+    this.#initialCountsExpireAt = performance.now() + Math.min(refresh, maxAge)
   }
 
   /** Stops sending requests. Call this before the client disconnects. */

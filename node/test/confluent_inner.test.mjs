@@ -248,6 +248,50 @@ testBoth('a dependent admin client does not connect during a flush', async (inst
   assert.deepEqual(mock.calls, ['flushed', 'connect'])
 })
 
+test('the first records use the counts from connect, until librdkafka would drop them', async (t) => {
+  let now = 0
+  t.mock.method(performance, 'now', () => now)
+  const lifetimes = [
+    [{}, 300_000],
+    [{ 'metadata.max.age.ms': 2_000 }, 2_000],
+    [{ 'topic.metadata.refresh.interval.ms': 2_000 }, 2_000],
+    [{ 'topic.metadata.refresh.interval.ms': -1 }, 900_000],
+  ]
+  for (const [config, lifetime] of lifetimes) {
+    now = 0
+    const mock = dropIn.setPartitioner(new MockProducer(config), 'java')
+    const topics = ['early', 'late'].map((name) => ({ name, partitions: { length: 6 } }))
+    mock._getInternalClient().emit('ready', {}, { topics })
+    // All topics grow after `connect`.
+    mock.partitionCount = 12
+
+    now = lifetime - 1
+    const sent = mock.send(oneMessage('early'))
+    assert.deepEqual(mock.partitions(), [5], 'the record is not held')
+    await sent
+    await mock.send(oneMessage('created later'))
+    await mock.send(oneMessage('early'))
+    now = lifetime
+    await mock.send(oneMessage('late'))
+    assert.deepEqual(mock.partitions(), [5, 11, 11, 11])
+    await mock.disconnect()
+  }
+})
+
+test('the counts from connect are not used beside a dependent admin client', async () => {
+  for (const isCreatedFirst of [true, false]) {
+    const mock = dropIn.setPartitioner(new MockProducer(), 'java')
+    if (isCreatedFirst) mock.dependentAdmin()
+    const topics = [{ name: 'orders', partitions: { length: 6 } }]
+    mock._getInternalClient().emit('ready', {}, { topics })
+    if (!isCreatedFirst) mock.dependentAdmin()
+
+    mock.partitionCount = 12
+    await mock.send(oneMessage('orders'))
+    assert.deepEqual(mock.partitions(), [11])
+  }
+})
+
 testBoth('abort and disconnect fail the records that are still held', async (install, t) => {
   const clock = installFakeClock(t)
   for (const name of ['abort', 'disconnect']) {
@@ -326,10 +370,10 @@ class MockProducer {
   _getInternalClient = () => this.#internalClient
   isActive = () => this.#isActive
   partitions = () => this.records.map(({ partition }) => partition)
-  dependentAdmin = () => ({
-    connect() {},
-    fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
-  })
+
+  dependentAdmin() {
+    return { connect() {}, fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR) }
+  }
 
   async transaction() {
     await this.#call('beginTransaction')
