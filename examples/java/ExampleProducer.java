@@ -5,7 +5,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import java.util.Properties;
 
 /**
- * Writes a few records with kafka-clients 3 or 4, placed as kafkajs places them.
+ * Writes a few records with kafka-clients 3 or 4, placed as librdkafka places them.
  *
  * <p>{@code java ExampleProducer BOOTSTRAP TOPIC} prints the partition that each record went to.
  */
@@ -14,7 +14,7 @@ final class ExampleProducer {
         Properties settings = new Properties();
         settings.put("bootstrap.servers", args[0]);
         settings.put("partitioner.class", "io.github.copartition.ProducerPartitioner");
-        settings.put("copartition.partitioner", "kafkajs");
+        settings.put("copartition.partitioner", "librdkafka");
 
         String[] keys = {"user-1", "user-2", "user-3", "user-4", "user-5", "user-6", "", null};
         StringSerializer text = new StringSerializer();

@@ -1,4 +1,4 @@
-// kafkajs that places as Java does: `node kafkajs_producer.mjs BOOTSTRAP TOPIC`.
+// kafkajs that places as librdkafka does: `node kafkajs_producer.mjs BOOTSTRAP TOPIC`.
 
 import assert from 'node:assert/strict'
 import { partition } from 'copartition'
@@ -7,7 +7,7 @@ import kafkajs from 'kafkajs'
 
 const [bootstrap, topic] = process.argv.slice(2)
 const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLevel.ERROR })
-const producer = kafka.producer({ createPartitioner: createPartitioner('java') })
+const producer = kafka.producer({ createPartitioner: createPartitioner('librdkafka') })
 
 const admin = kafka.admin()
 await admin.connect()
@@ -18,7 +18,7 @@ await admin.disconnect()
 await producer.connect()
 for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {
   const [report] = await producer.send({ topic, messages: [{ key, value: 'paid' }] })
-  assert.equal(report.partition, partition(key, partitions, 'java') ?? report.partition)
+  assert.equal(report.partition, partition(key, partitions, 'librdkafka') ?? report.partition)
   console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${report.partition}`)
 }
 await producer.disconnect()

@@ -1,4 +1,4 @@
-"""Writes a few records with kafka-python 2 or 3, placed as a Java producer places them.
+"""Writes a few records with kafka-python 2 or 3, placed as librdkafka places them.
 
 `python kafka_python_producer.py BOOTSTRAP TOPIC` prints the partition that each record went to.
 """
@@ -13,7 +13,7 @@ bootstrap, topic = sys.argv[1:3]
 
 producer = KafkaProducer(
     bootstrap_servers=bootstrap,
-    partitioner=copartition.kafka_python.partitioner("java"),
+    partitioner=copartition.kafka_python.partitioner("librdkafka"),
 )
 keys = [f"user-{number}" for number in range(1, 7)]
 sent = {key: producer.send(topic, key=key.encode(), value=b"hello") for key in keys}

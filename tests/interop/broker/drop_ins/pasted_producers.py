@@ -42,7 +42,7 @@ class Job(NamedTuple):
         """Writes a copy of a program with the line in place of the pattern `own_line`."""
         text = (ROOT / source).read_text("utf-8")
         # Some examples check their own results, and name the partitioner for that.
-        text = re.sub(r"""(partitions, ["'])java""", rf"\g<1>{self.like}", text)
+        text = re.sub(r"""(partitions, ["'])(?:java|librdkafka)""", rf"\g<1>{self.like}", text)
         before, after = re.split(own_line, re.sub(OWN_IMPORTS, "", text))
         top = re.search(imports_before, before).start()
         before = f"{before[:top]}{self.imports}\n{before[top:]}"
