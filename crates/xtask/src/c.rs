@@ -143,7 +143,12 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     if scope >= Scope::Full && tools::find_optional(tools::find_clang).is_some() {
         let mut cargo = prefix_tests();
         cargo.env("CC", "clang").env("CXX", "clang++");
-        passed += run_tests(cargo.args(["compiler::", "--skip=sanitizers"]))?;
+        passed += run_tests(cargo.args([
+            "compiler::",
+            "librdkafka::",
+            "--skip=sanitizers",
+            "--skip=valgrind",
+        ]))?;
     }
 
     // The Rust tests link a prebuilt librdkafka, which can only be downloaded if Go is installed.

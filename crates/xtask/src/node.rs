@@ -123,6 +123,8 @@ fn install_runtimes(workspace: &Workspace, scope: Scope) -> Result<Vec<PathBuf>>
 pub fn test_command(workspace: &Workspace, node: &Path, project: &Path) -> Command {
     let mut command = workspace.command(node);
     command.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
+    // Some tests count warnings. npm keeps NODE_OPTIONS, which may select its certificates.
+    command.env_remove("NODE_OPTIONS").env_remove("NODE_NO_WARNINGS");
     command.args(["--test", "--test-reporter=spec"]);
     command
 }

@@ -10,6 +10,20 @@ use crate::process::{capture_stdout, run};
 /// CentOS 7 has this version.
 const MIN_GLIBC_SUFFIX: &str = ".2.17";
 
+/// The user's variables that would change a test's result. The first four force colors into output
+/// that is parsed or compared. The others change Python's imports, assertions or warnings.
+const IGNORED_VARIABLES: [&str; 9] = [
+    "CLICOLOR_FORCE",
+    "FORCE_COLOR",
+    "PY_COLORS",
+    "PYTHON_COLORS",
+    "PYTEST_ADDOPTS",
+    "PYTHONOPTIMIZE",
+    "PYTHONPATH",
+    "PYTHONSAFEPATH",
+    "PYTHONWARNINGS",
+];
+
 /// The location of the checkout, together with the cargo profile and the target to build with.
 #[derive(Clone)]
 pub struct Workspace {
@@ -110,8 +124,7 @@ impl Workspace {
         // Many containers set these variables. Python would then recompile even its standard
         // library at each start, and make one system call per printed line.
         command.env_remove("PYTHONDONTWRITEBYTECODE").env_remove("PYTHONUNBUFFERED");
-        // xtask parses the output of test runners, and the tests compare the output of programs.
-        for variable in ["CLICOLOR_FORCE", "FORCE_COLOR", "PY_COLORS", "PYTHON_COLORS"] {
+        for variable in IGNORED_VARIABLES {
             command.env_remove(variable);
         }
         // The CLI would otherwise find the user's own broker in the settings of kcat and rpk.

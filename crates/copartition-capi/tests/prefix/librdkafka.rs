@@ -96,7 +96,8 @@ fn run_under_valgrind(name: &str, librdkafka_flags: &[String]) {
 }
 
 fn compile_test_program(name: &str, linkage: Linkage, extra_options: &[String]) -> PathBuf {
-    let mut options = vec!["-std=c99", "-O1"];
+    // librdkafka's own macros use this extension, of which clang warns.
+    let mut options = vec!["-std=c99", "-O1", "-Wno-gnu-statement-expression"];
     if cfg!(target_os = "linux") {
         // GNU's linker may drop a library that is named before the program that needs it.
         options.push("-Wl,--no-as-needed");

@@ -2,6 +2,7 @@
 //! allocations.
 
 use std::path::Path;
+use std::process::Command;
 
 use crate::compiler::PROGRAMS;
 use crate::{Linkage, compile, require_tool, run, scratch_directory};
@@ -30,7 +31,7 @@ fn the_library_allocates_nothing() {
         let program = compile("c/test_allocations.c", linkage, &["-std=gnu99"], &directory);
         let log = directory.join("valgrind.log");
         let log_file = format!("--log-file={}", log.display());
-        run(require_tool("valgrind", "valgrind").arg(log_file).arg(program));
+        run(valgrind().arg(log_file).arg(program));
         let log = std::fs::read_to_string(log).unwrap();
         assert!(log.contains("total heap usage: 0 allocs"), "{linkage:?}: allocates\n{log}");
     }
@@ -39,5 +40,12 @@ fn the_library_allocates_nothing() {
 /// Runs a program under valgrind, which fails for invalid memory accesses and for leaks.
 pub(crate) fn check_memory(program: &Path) {
     let options = ["--quiet", "--leak-check=full", "--error-exitcode=1"];
-    run(require_tool("valgrind", "valgrind").args(options).arg(program));
+    run(valgrind().args(options).arg(program));
+}
+
+/// Returns the command `valgrind`, without the options of the user's `.valgrindrc`.
+fn valgrind() -> Command {
+    let mut command = require_tool("valgrind", "valgrind");
+    command.arg("--command-line-only=yes");
+    command
 }

@@ -107,7 +107,8 @@ fn find_valgrind() -> Result<PathBuf> {
     let description = "a valgrind that works (Debian: valgrind)";
     let valgrind = tools::find_valgrind()?;
     let program = probe_c("", &[], description)?;
-    match run(Workspace::find().command(&valgrind).arg("--error-exitcode=1").arg(program)) {
+    let options = ["--command-line-only=yes", "--error-exitcode=1"];
+    match run(Workspace::find().command(&valgrind).args(options).arg(program)) {
         Ok(()) => Ok(valgrind),
         Err(_) => Err(Error::missing_tool(description)),
     }
