@@ -10,16 +10,15 @@ import sys
 import time
 from importlib.metadata import version
 
+import confluent_kafka
 import numpy
 import pandas
 import polars
 import pyarrow
-from murmurhash2 import murmurhash2
 
 import copartition
 
 PARTITIONS = 12
-SEED = 0x9747B28C
 ROUNDS = 40
 # More keys than a branch predictor can remember, and other ones than for the candidate before.
 BATCH_KEYS = 65_536
@@ -30,7 +29,8 @@ java = copartition.Partitioner("java", PARTITIONS)
 
 
 def comprehension(keys):
-    return [(murmurhash2(key, SEED) & 0x7FFFFFFF) % 12 for key in keys]
+    murmur2 = confluent_kafka.murmur2
+    return [murmur2(key, 12) for key in keys]
 
 
 def longs(numbers):
@@ -39,7 +39,7 @@ def longs(numbers):
 
 # How to prepare a batch, the timed call, and how to convert its result to a list.
 CANDIDATES = {
-    "murmurhash2 comprehension": (list, comprehension, list),
+    "confluent_kafka.murmur2 comprehension": (list, comprehension, list),
     "list[bytes] batch": (list, java.partition_batch, list),
     "list[str] batch": (lambda keys: [key.decode() for key in keys], java.partition_batch, list),
     "NumPy object batch": (
@@ -76,7 +76,7 @@ CANDIDATES = {
 }
 # Columns of numbers, with the key bytes of Kafka's LongSerializer.
 LONGS = {
-    "murmurhash2 comprehension": (
+    "confluent_kafka.murmur2 comprehension": (
         lambda keys: [int.from_bytes(key, "big", signed=True) for key in keys],
         lambda numbers: comprehension([number.to_bytes(8, "big", signed=True) for number in numbers]),
         list,
@@ -97,7 +97,7 @@ LONGS = {
 def main():
     gc.disable()
     print("version", "CPython", sys.version.split()[0], sep="\t")
-    for package in ("copartition", "murmurhash2", "numpy", "pandas", "polars", "pyarrow"):
+    for package in ("copartition", "confluent-kafka", "numpy", "pandas", "polars", "pyarrow"):
         print("version", package, version(package), sep="\t")
     for size in SIZES:
         measure(size, LONGS if size == "long" else CANDIDATES)

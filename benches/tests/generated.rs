@@ -26,7 +26,7 @@ const SECTIONS: [(&str, &[&str]); 10] = [
 /// The rows of the summary table. Each has the text of the columns "task" and "compared with", and
 /// then selects a ratio by its run, workload, call, baseline and input size.
 #[rustfmt::skip]
-const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
+const SUMMARY: [(&str, &str, [&str; 5]); 16] = [
     ("one key in Python, with a `Partitioner`", "`confluent_kafka.murmur2`",
         ["single", "bytes", "Partitioner.partition", "confluent_kafka.murmur2", "36"]),
     ("one string in Node.js, with a `Partitioner`", "a murmur2 in plain JavaScript",
@@ -35,8 +35,8 @@ const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
         ["single", "Buffer", "Partitioner#partition", "plain JavaScript", "36"]),
     ("one key in C", "librdkafka's partitioner",
         ["single", "murmur2", "cop_partition", "librdkafka", "36"]),
-    ("a list of keys in Python", "murmurhash2 in a loop",
-        ["columns", "bytes", "list[bytes] batch", "murmurhash2 comprehension", "uuid"]),
+    ("a list of keys in Python", "`confluent_kafka.murmur2` in a loop",
+        ["columns", "bytes", "list[bytes] batch", "confluent_kafka.murmur2 comprehension", "uuid"]),
     ("a whole producer: confluent-kafka", "its built-in partitioner",
         ["hooks", "confluent-kafka", "drop-in", "built-in", "36"]),
     ("one key in Java", "`Utils.murmur2` of kafka-clients",
@@ -55,14 +55,10 @@ const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
         ["hooks", "kafkajs, 1 record per send", "drop-in", "built-in", "36"]),
     ("a whole producer: librdkafka", "its built-in partitioner",
         ["hooks", "librdkafka", "drop-in", "built-in", "36"]),
-    ("one string in Node.js, with a `Partitioner`", "kafkajs's partitioner",
-        ["single", "string", "Partitioner#partition", "kafkajs", "36"]),
     ("the partitioner in kafka-python 3", "the client's own",
         ["hooks", "bytes", "kafka-python 3 hook", "kafka-python 3", "36"]),
     ("`kafka_partition` in DuckDB, on all cores", "DuckDB's own `hash`",
         ["columns", "text, all threads", "kafka_partition", "hash", "uuid"]),
-    ("`identify` on a file that no client's rule explains", "hashing its keys with kafka-python",
-        ["files", "identify", "identify", "kafka-python", "all distinct, 36 bytes"]),
 ];
 
 /// The number of rows of [`SUMMARY`] that the README shows. They cover a single key in Python,
