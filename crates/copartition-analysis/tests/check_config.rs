@@ -820,7 +820,11 @@ fn confluents_rust_client_reads_only_its_own_settings() -> TestResult {
     let default_line =
         r#"props.insert("partitioner.type".into(), "ConsistentRandomPartitioner".into());"#;
     let pair = r#"("partitioner.type".to_string(), String::from("Murmur2RandomPartitioner")),"#;
-    let cases: [(&[&str], &str, &[&str]); 13] = [
+    let cases: [(&[&str], &str, &[&str]); 17] = [
+        (&[r#"props.insert("partitioner.type".into(), kind);"#], "", &["unknown"]),
+        (&["partitioner.ignore.keys=TRUE"], "java:ignore_keys", &["used"]),
+        (&["partitioner.rack.aware=yes"], CRC32, &["refused"]),
+        (&["partitioner.adaptive.partitioning.enable=no"], CRC32, &["refused"]),
         (&["partitioner.type=ConsistentRandomPartitioner"], CRC32, &["used"]),
         (&[MURMUR2], "java", &["used"]),
         (&[pair], "java", &["used"]),
@@ -845,6 +849,16 @@ fn confluents_rust_client_reads_only_its_own_settings() -> TestResult {
             setting_effects(&checked).into_iter().map(|(_, effect)| effect).collect();
         assert_eq!((partitioner_name(&checked), &*found), (partitioner, effects), "{settings:?}");
     }
+    Ok(())
+}
+
+#[test]
+fn the_remedy_makes_confluents_rust_client_hash_keys_again() -> TestResult {
+    let mut settings = vec!["partitioner.ignore.keys=true"];
+    let likeness = check_config("confluent-kafka-rust", &settings)?.likeness;
+    let remedy = likeness.and_then(|likeness| likeness.remedy).unwrap_or_default();
+    settings.extend(remedy.lines());
+    assert_eq!(check_config("confluent-kafka-rust", &settings)?.passed, Some(true), "{remedy}");
     Ok(())
 }
 

@@ -138,9 +138,8 @@ impl Fix {
         {
             let since =
                 setting.since.map(|since| format!(" {since} and later")).unwrap_or_default();
-            // Confluent's Rust crate has the same name, and ignores the Python package's settings.
-            let language = if *client == "confluent-kafka" { " for Python" } else { "" };
-            let mut text = format!("{task}. In {client}{language}{since}:\n  {}", setting.text);
+            let client = describe_client(client);
+            let mut text = format!("{task}. In {client}{since}:\n  {}", setting.text);
             text.extend(setting.describe_condition().map(|condition| format!("\n({condition})")));
             return [text, format!("other clients: {command}")];
         }
@@ -163,7 +162,8 @@ impl RemedySetting {
     /// Lists the clients, and the first version that has the setting.
     pub(crate) fn describe_clients(&self) -> String {
         let since = self.since.map(|since| format!(", {since} and later"));
-        self.clients.join(", ") + &since.unwrap_or_default()
+        let clients: Vec<_> = self.clients.iter().map(|client| describe_client(client)).collect();
+        clients.join(", ") + &since.unwrap_or_default()
     }
 
     /// Describes what else must be true for the setting to work, if anything.
@@ -220,6 +220,12 @@ impl RemedySetting {
 /// does.
 pub(crate) fn likely_client_name(rule: &Rule) -> String {
     likely_clients(rule).first().map_or_else(|| rule.name().into(), |row| row.full_name())
+}
+
+/// Returns a client's name for advice. Confluent's Rust crate has the name of the Python package,
+/// but ignores its settings.
+fn describe_client(name: &str) -> &str {
+    if name == "confluent-kafka" { "confluent-kafka for Python" } else { name }
 }
 
 /// Returns the client rows that most probably produced records with a rule. They are the first of

@@ -148,7 +148,7 @@ impl VersionWarning {
             Self::NotChecked => write!(f, "this version of {name} was not checked")?,
             Self::WithoutLibrdkafka => write!(
                 f,
-                "this version of {name} was not checked, and has no librdkafka: it may ignore the \
+                "this version of {name} was not checked, and is planned without librdkafka: it may ignore the \
                  settings, which are only for version 2"
             )?,
             Self::TooOld => write!(

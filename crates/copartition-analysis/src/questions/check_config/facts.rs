@@ -467,6 +467,10 @@ pub(super) static FACTS: &[Fact] = &[
              Rust crate, name the client confluent-kafka-rust",
         )
         .source("confluent-kafka 2.16.2, run"),
+    Fact::note("confluent-kafka")
+        .when(When::Set("partitioner"))
+        .text("this is for Python. The Rust crate ignores this setting: name confluent-kafka-rust")
+        .source("the crate confluent-kafka 1.0.0, run"),
     Fact::new("risingwave", "partitioner", Ignored)
         .text("RisingWave has no such option, and does not pass it to librdkafka")
         .source("risingwavelabs/risingwave 3.0.3, src/connector/src/sink/kafka.rs"),
@@ -546,15 +550,18 @@ pub(super) static FACTS: &[Fact] = &[
         .when(When::SetTo("partitioner.ignore.keys", "true"))
         .modifies_other_setting()
         .text("no effect with partitioner.ignore.keys=true"),
-    confluent_rust("partitioner.ignore.keys", Refused)
-        .value(ValuePattern::NoneOf(&["true", "false"]))
-        .text("must be true or false; the producer does not start"),
+    confluent_rust_boolean("partitioner.ignore.keys"),
     confluent_rust("partitioner.ignore.keys", Used)
         .value(ValuePattern::OneOf(&["false"]))
         .text("the default"),
+    confluent_rust("partitioner.ignore.keys", Used)
+        .when(When::SetTo("partitioner.ignore.keys", "false"))
+        .modifies_other_setting()
+        .text("a later value overrides it"),
     confluent_rust("partitioner.ignore.keys", Ignored)
         .when(When::SetTo("partitioner.type", "RoundRobinPartitioner"))
-        .text("no effect with RoundRobinPartitioner"),
+        .text("no effect with RoundRobinPartitioner: remove it"),
+    confluent_rust("partitioner.ignore.keys", Used).selects("confluent-kafka-rust:ignore_keys"),
     confluent_rust("partitioner", Ignored).text(
         "a librdkafka setting, which this client ignores without an error: set partitioner.type",
     ),
@@ -562,8 +569,10 @@ pub(super) static FACTS: &[Fact] = &[
         .text("a Java setting, which this client ignores without an error: set partitioner.type"),
     confluent_rust("sticky.partitioning.linger.ms", Ignored)
         .text("a librdkafka setting, which this client ignores without an error"),
+    confluent_rust_boolean("partitioner.adaptive.partitioning.enable"),
     confluent_rust("partitioner.adaptive.partitioning.enable", Used).text(ONLY_UNASSIGNED),
     confluent_rust("partitioner.availability.timeout.ms", Used).text(ONLY_UNASSIGNED),
+    confluent_rust_boolean("partitioner.rack.aware"),
     confluent_rust("partitioner.rack.aware", Refused)
         .value(ValuePattern::OneOf(&["true"]))
         .when(When::NotSet("client.rack"))
@@ -847,6 +856,13 @@ const fn librdkafka_whitespace(client: &'static str, setting: &'static str) -> F
 const fn confluent_rust(setting: &'static str, effect: Effect) -> Fact {
     Fact::new("confluent-kafka-rust", setting, effect)
         .source("the crate confluent-kafka 1.0.0, run")
+}
+
+/// Returns the fact that Confluent's Rust client accepts only a boolean for `setting`.
+const fn confluent_rust_boolean(setting: &'static str) -> Fact {
+    confluent_rust(setting, Refused)
+        .value(ValuePattern::NoneOf(&["true", "false"]))
+        .text("must be true or false; the producer does not start")
 }
 
 /// Returns the fact that a non-empty list of fields makes Beats select `partitioner`.

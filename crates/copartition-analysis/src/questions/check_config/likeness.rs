@@ -51,6 +51,17 @@ pub(super) fn compare_with_target(
         likeness.remedy = matching_settings.text.map(Into::into).or(matching_settings.drop_in);
         likeness.remedy_row = matching_settings.client_row;
     }
+
+    // In Confluent's Rust client, `partitioner.type` selects a hash, but does not turn hashing on.
+    if matching_settings.client == "confluent-kafka-rust"
+        && selected.name() == "java:ignore_keys"
+        && target.rule().is_some()
+        && let Some(line) = likeness.remedy.take()
+    {
+        let hash_keys = r#"props.insert("partitioner.ignore.keys".into(), "false".into());"#;
+        likeness.remedy = Some(format!("{hash_keys}\n{line}"));
+        likeness.remedy_row = None;
+    }
     Ok(Some(likeness))
 }
 

@@ -11,9 +11,8 @@
 /// - kcat's `-X name=value`
 /// - an SQL option, such as `CREATE CHANGEFEED ... WITH name = 'value'`
 pub(super) fn split_name_and_value(line: &str) -> Option<(&str, &str)> {
-    if let Some((name, value)) = split_setter_call(line) {
-        let [name, value] = [name, value].map(strip_string_conversion).map(trim_quotes);
-        return Some((name, value));
+    if let Some((name, value)) = split_setter_call(line).or_else(|| split_rust_map_entry(line)) {
+        return Some((trim_quotes(name), trim_quotes(value)));
     }
 
     let mut text = line.strip_prefix("-X ").unwrap_or(line);
@@ -26,14 +25,10 @@ pub(super) fn split_name_and_value(line: &str) -> Option<(&str, &str)> {
     split_at_separator(text)
 }
 
-/// Returns the two arguments of a call such as `props.put("name", "value")`, with their quotes. A
-/// pair without a call, which Rust uses to fill a map, counts too.
+/// Returns the two arguments of a call such as `props.put("name", "value")`, with their quotes.
 fn split_setter_call(line: &str) -> Option<(&str, &str)> {
-    const SETTERS: [&str; 6] = [".insert(", ".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
+    const SETTERS: [&str; 5] = [".put(", ".set(", ".Set(", "->set(", ".AddConfig("];
 
-    if line.starts_with("(\"") {
-        return line.strip_prefix('(')?.strip_suffix(')')?.split_once(", ");
-    }
     let (receiver, arguments) = SETTERS.iter().find_map(|setter| line.split_once(setter))?;
     if receiver.contains([' ', '=']) {
         return None;
@@ -41,11 +36,27 @@ fn split_setter_call(line: &str) -> Option<(&str, &str)> {
     arguments.strip_suffix(')')?.split_once(", ")
 }
 
-/// Removes the call that turns a literal into a `String` in Rust, as in `"name".to_string()`.
-fn strip_string_conversion(text: &str) -> &str {
-    let suffixes = [".into()", ".to_owned()", ".to_string()"];
-    let literal = suffixes.iter().find_map(|suffix| text.strip_suffix(suffix));
-    literal.or_else(|| text.strip_prefix("String::from(")?.strip_suffix(')')).unwrap_or(text)
+/// Returns the two texts of `props.insert("name".into(), "value".into())`, or of that pair without
+/// the call. Returns `None` if one is not a literal, since a variable's value is unknown.
+fn split_rust_map_entry(line: &str) -> Option<(&str, &str)> {
+    let (callee, arguments) = line.strip_suffix(')')?.split_once('(')?;
+    if !callee.is_empty() && (!callee.ends_with(".insert") || callee.contains([' ', '='])) {
+        return None;
+    }
+    let (name, value) = arguments.split_once(", ")?;
+    Some((parse_rust_string(name)?, parse_rust_string(value)?))
+}
+
+/// Returns the text of a Rust string literal, which may be converted as in `"name".to_string()`.
+fn parse_rust_string(code: &str) -> Option<&str> {
+    let conversions = [".into()", ".to_owned()", ".to_string()"];
+    let literal = conversions
+        .iter()
+        .find_map(|conversion| code.strip_suffix(conversion))
+        .or_else(|| code.strip_prefix("String::from(")?.strip_suffix(')'))
+        .unwrap_or(code);
+    let text = literal.strip_prefix('"')?.strip_suffix('"')?;
+    (!text.contains('"')).then_some(text)
 }
 
 /// Splits `name=value`, `name => value`, `name: value`, `name(value)` or `name {value}` at the
