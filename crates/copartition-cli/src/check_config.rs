@@ -138,6 +138,9 @@ const EXAMPLES: &str = r"Examples:
   ignored  sticky.partitioning.linger.ms: no effect with consistent, murmur2 and
            fnv1a: records without a key all go to one partition
 
+  this is for Python. The Rust crate ignores this setting: name
+  confluent-kafka-rust
+
   To match java, use:
 
     'partitioner': 'murmur2_random'

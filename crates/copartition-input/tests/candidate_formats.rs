@@ -802,5 +802,10 @@ fn a_logged_key_on_a_wrong_partition_is_read_if_it_looks_like_the_others() {
         records[30].1 = (records[30].1 + 1) % 12;
         let text = render("", "INFO Got: partition=$P, key=$K", &records);
         assert_eq!(read(&text).unwrap().records(), records, "{names:?}");
+
+        let failed = format!("{}: timeout", records[0].0);
+        let other_partition = (java.partition(failed.as_bytes(), count) + 1) % 12;
+        let text = format!("{text}ERROR Failed: partition={other_partition}, key={failed}\n");
+        assert!(read(&text).unwrap_err().to_string().contains(":61: "), "{names:?}");
     }
 }

@@ -14,8 +14,8 @@ use copartition_analysis::{Error, KeyOrigin};
 use super::dump_tools::{self, DumpTool, KeyHandling, ToolId};
 use super::field_names;
 use super::key_encoding::{self, KeyEncoding};
+use super::key_message_check::KeyMessageCheck;
 use super::null_words::{DEFAULT_NULL_TOKENS, is_null_word};
-use super::one_word_keys::OneWordKeys;
 use super::read_options::{KeyField, ReadOptions, ReadPurpose};
 use super::row::{
     FIXED_SLOT_COUNT, HEADERS_SLOT, KEY_SCHEMA_SLOT, KEY_SLOT, LABEL_SLOT, OFFSET_SLOT,
@@ -51,7 +51,7 @@ pub(super) struct FieldMapping {
     /// The flags that would make a guessed key position explicit, for error messages.
     pub(super) confirming_flags: Option<String>,
     /// The check for messages after a key, if the input is a log whose format was guessed.
-    pub(super) one_word_keys: Option<OneWordKeys>,
+    pub(super) key_message_check: Option<KeyMessageCheck>,
     /// Whether keys that look like JSON count as lost, because the tool may have decoded them.
     pub(super) may_have_decoded_json: bool,
     /// Whether the input is a table, whose keys a spreadsheet may have changed. It starts as true
@@ -241,7 +241,7 @@ impl FieldMapping {
             hashed_null_words: Vec::new(),
             has_nulls_as_text: tool.null_token == Some(""),
             confirming_flags: None,
-            one_word_keys: None,
+            key_message_check: None,
             may_have_decoded_json: false,
             is_table: false,
             is_topic_guessed: false,

@@ -38,6 +38,7 @@ mod json_string;
 mod key_encoding;
 mod key_lines;
 mod key_literals;
+mod key_message_check;
 mod key_notation;
 mod key_quoting;
 mod key_writer;
@@ -45,7 +46,6 @@ mod ksql;
 mod line_format;
 mod log_lines;
 mod null_words;
-mod one_word_keys;
 #[cfg_attr(not(feature = "parquet"), path = "no_parquet.rs")]
 mod parquet;
 #[cfg(feature = "parquet")]

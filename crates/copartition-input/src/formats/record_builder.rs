@@ -305,7 +305,7 @@ impl RecordBuilder {
         if self.first_records.wants_more()
             || self.first_records.has_different_shape(row.shape)
             || row.unterminated_slot.is_some()
-            || self.mapping.one_word_keys.is_some()
+            || self.mapping.key_message_check.is_some()
         {
             let is_known = has_key && !matches!(outcome, KeyOutcome::Lost(_));
             let key = batch.key_buffer().get(key_start..).filter(|key| is_known && !key.is_empty());
@@ -448,9 +448,9 @@ impl RecordBuilder {
                 // The key, or one field of a key that has several.
                 slot => matches!(slot, Some(KEY_SLOT | FIXED_SLOT_COUNT..)),
             };
-            let one_word_keys = self.mapping.one_word_keys.as_ref();
-            let is_contradicted = one_word_keys
-                .is_some_and(|keys| keys.may_include_message(key, partition))
+            let key_message_check = self.mapping.key_message_check.as_ref();
+            let is_contradicted = key_message_check
+                .is_some_and(|check| check.may_include_message(key, partition))
                 || ((has_other_shape || may_be_truncated)
                     && first_records.contradicts(key, partition));
             if is_contradicted {
@@ -488,7 +488,10 @@ impl RecordBuilder {
             return error.with_hint(&format!(". {}", dump_tools::DUMP_HINT));
         };
         // A guessed line format contains words of the input, so `--redact` must hide the flags.
-        let unredacted = format!("{error}. If this key is correct, add: {flags}");
+        let is_log = self.mapping.key_message_check.is_some();
+        let log_hint =
+            if is_log { " If the key includes a message, remove that line." } else { "" };
+        let unredacted = format!("{error}.{log_hint} If this key is correct, add: {flags}");
         error.with_unredacted_text(unredacted)
     }
 

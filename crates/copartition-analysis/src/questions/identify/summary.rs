@@ -96,20 +96,21 @@ impl Inference {
     /// Describes the verdict, followed by the custom formula if one fits.
     fn to_sentence(&self) -> String {
         let verdict = self.describe_verdict();
-        match &self.custom_formula {
+        let sentence = match &self.custom_formula {
             Some(ByHand { formula, .. }) if !self.components.is_empty() => {
                 format!("{verdict}; {formula} gives the same partitions")
             }
             Some(ByHand { formula, .. }) => format!("{verdict}: {formula}"),
-            None if self.may_have_grown_from_one => {
-                let reason = if self.period().is_none() { "without timestamps, " } else { "" };
-                format!(
-                    "{verdict}; {reason}cannot tell whether the topic grew from 1 partition or a \
-                     producer chooses partition 0"
-                )
-            }
             None => verdict,
+        };
+        if !self.may_have_grown_from_one {
+            return sentence;
         }
+        let reason = if self.period().is_none() { "without timestamps, " } else { "" };
+        format!(
+            "{sentence}; {reason}cannot tell whether the topic grew from 1 partition or a producer \
+             chooses partition 0"
+        )
     }
 
     /// Describes the verdict, with the clients that fit and the number of keys that show it.

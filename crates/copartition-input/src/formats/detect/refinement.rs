@@ -17,7 +17,7 @@ use crate::formats::dump_tools;
 use crate::formats::field_mapping::FieldMapping;
 use crate::formats::input_head::InputHead;
 use crate::formats::key_encoding::KeyEncoding;
-use crate::formats::one_word_keys::OneWordKeys;
+use crate::formats::key_message_check::KeyMessageCheck;
 
 /// Returns the selected candidate with its mapping adjusted to the sample.
 pub(super) fn refine_candidate(
@@ -30,8 +30,8 @@ pub(super) fn refine_candidate(
     mapping.may_have_decoded_json = has_unconfirmed_json_keys(mapping, sample);
     mapping.hashed_null_words = find_hashed_null_words(mapping, sample);
     if candidate.has_open_ended_keys {
-        mapping.one_word_keys = sample.decoded_keys(mapping).and_then(|keys| {
-            OneWordKeys::find(&observations(&keys), mapping.options.partition_count)
+        mapping.key_message_check = sample.decoded_keys(mapping).and_then(|keys| {
+            KeyMessageCheck::find(&observations(&keys), mapping.options.partition_count)
         });
     }
 
