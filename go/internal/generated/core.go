@@ -21593,7 +21593,7 @@ func (m *Module) fn162(v0, v1, v2 int32) {
 																				if v1 != v16 {
 																					goto l185
 																				}
-																				if uint32(v11) > uint32(i32(4)) {
+																				if uint32(v11) > uint32(i32(3)) {
 																					goto l185
 																				}
 																				if v11 != 0 {
@@ -21711,7 +21711,7 @@ func (m *Module) fn162(v0, v1, v2 int32) {
 												if v14 != v21 {
 													goto l142
 												}
-												if uint32(v11) > uint32(i32(4)) {
+												if uint32(v11) > uint32(i32(3)) {
 													goto l142
 												}
 												if v11 != 0 {
@@ -22207,7 +22207,7 @@ func (m *Module) fn162(v0, v1, v2 int32) {
 						goto l233
 					}
 					v1 = v11
-					if uint32(v23) > uint32(i32(4)) {
+					if uint32(v23) > uint32(i32(3)) {
 						goto l233
 					}
 					if v23 != 0 {
@@ -23231,7 +23231,7 @@ func (m *Module) fn162(v0, v1, v2 int32) {
 					if v20 != v24 {
 						goto l323
 					}
-					if uint32(v5) > uint32(i32(4)) {
+					if uint32(v5) > uint32(i32(3)) {
 						goto l323
 					}
 					if v5 != 0 {

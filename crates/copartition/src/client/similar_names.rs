@@ -8,8 +8,10 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-/// The maximum number of names in one hint.
-const MAX_SUGGESTIONS: usize = 5;
+/// The maximum number of names in the hint for a misspelling.
+const MAX_SUGGESTIONS: usize = 4;
+/// The maximum number of names that a prefix may stand for.
+const MAX_COMPLETIONS: usize = 5;
 /// The number of characters of a name that are compared. No known name is longer.
 const MAX_NAME_LENGTH: usize = 80;
 /// The letter keys of an English keyboard. Each row starts a little further right than the one
@@ -47,7 +49,7 @@ pub(super) fn find_closest<T: PartialEq>(
     found
 }
 
-/// Returns the names that start with `typed`, unless there are more than [`MAX_SUGGESTIONS`]. So
+/// Returns the names that start with `typed`, unless there are more than [`MAX_COMPLETIONS`]. So
 /// `confluent` is completed, and `kafka` is not.
 pub(super) fn find_completions(
     typed: &str,
@@ -64,7 +66,7 @@ pub(super) fn find_completions(
             found.push(name);
         }
     }
-    if found.len() > MAX_SUGGESTIONS {
+    if found.len() > MAX_COMPLETIONS {
         found.clear();
     }
     found

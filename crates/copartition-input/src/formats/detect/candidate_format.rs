@@ -38,7 +38,7 @@ pub(in crate::formats) struct CandidateFormat {
     /// Whether a partitioner must explain every sampled key. This is set if an unexplained key
     /// might include part of the record's value.
     pub(super) needs_exact_fit: bool,
-    /// Whether the candidate reads a log in which no quote ends the key. Text that a line has after
+    /// Whether the candidate reads a log whose lines end with the key. Text that a line has after
     /// its key, such as an error message, then becomes a part of the key.
     pub(super) has_open_ended_keys: bool,
     /// The partitioner fit that confirmed this candidate, if it was selected for that fit.

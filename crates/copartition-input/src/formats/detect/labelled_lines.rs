@@ -98,7 +98,7 @@ pub(super) fn guess_candidates(head: &InputHead, options: &ReadOptions) -> Vec<C
         if index >= suggested_count || has_quoted_variant {
             guess.flags = None;
         }
-        guess.has_open_ended_keys = !["\"%k\"", "'%k'"].iter().any(|key| format.contains(key));
+        guess.has_open_ended_keys = format.ends_with("%k");
         Some(guess)
     };
     formats.iter().enumerate().filter_map(to_guess).collect()
