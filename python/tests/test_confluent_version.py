@@ -3,30 +3,32 @@
 import os
 import subprocess
 import sys
+from collections.abc import Callable
 from importlib.metadata import requires
+from pathlib import Path
 
 import pytest
 
+Rewrite = tuple[str, Callable[..., subprocess.CompletedProcess[str]]]
+
 HINT = 'pip install "confluent-kafka<3"'
-# A stand-in for the rewrite. Its first form keeps the old module names for compatibility.
+# A stand-in for the rewrite. Its first form keeps old names for compatibility.
 REWRITES = {
-    "4.4.0": "from . import cimpl, serializing_producer\n__version__ = '4.4.0'",
-    "3.0.0rc1": "from . import cimpl, serializing_producer\n__version__ = '3.0.0rc1'",
+    "4.4.0": "from . import cimpl\n__version__ = '4.4.0'\nlibversion = lambda: ('4.4.0', 0)",
+    "3.0.0rc1": "__version__ = '3.0.0rc1'",
     "unknown": "",
 }
 
 
 @pytest.fixture(params=REWRITES)
-def rewrite(request, tmp_path):
+def rewrite(request: pytest.FixtureRequest, tmp_path: Path) -> Rewrite:
     """Returns a version, and a function that runs Python with that version of the rewrite."""
     package = tmp_path / "confluent_kafka"
     package.mkdir()
     (package / "__init__.py").write_text(REWRITES[request.param])
-    if REWRITES[request.param]:
-        (package / "cimpl.py").touch()
-        (package / "serializing_producer.py").touch()
+    (package / "cimpl.py").touch()
 
-    def run(*arguments):
+    def run(*arguments: str) -> subprocess.CompletedProcess[str]:
         environment = os.environ | {"PYTHONPATH": str(tmp_path)}
         command = [sys.executable, *arguments]
         return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
@@ -34,14 +36,14 @@ def rewrite(request, tmp_path):
     return request.param, run
 
 
-def test_the_drop_in_names_the_version_to_install(rewrite):
+def test_the_drop_in_names_the_version_to_install(rewrite: Rewrite) -> None:
     version, run = rewrite
     result = run("-c", "import copartition; copartition.confluent.Producer")
     assert "ImportError: confluent-kafka must be version 2" in result.stderr
     assert f"got {version}: {HINT}" in result.stderr
 
 
-def test_the_copier_names_the_version_to_install(rewrite):
+def test_the_copier_names_the_version_to_install(rewrite: Rewrite) -> None:
     version, run = rewrite
     result = run("-m", "copartition.copy", "127.0.0.1:1", "old", "new", "-P", "java")
     assert result.returncode == 2
@@ -49,6 +51,7 @@ def test_the_copier_names_the_version_to_install(rewrite):
     assert "Traceback" not in result.stderr
 
 
-def test_the_extra_excludes_the_rewrite():
-    [requirement] = [line for line in requires("copartition") if line.startswith("confluent-kafka")]
+def test_the_extra_excludes_the_rewrite() -> None:
+    requirements = requires("copartition") or []
+    [requirement] = [line for line in requirements if line.startswith("confluent-kafka")]
     assert "<3" in requirement

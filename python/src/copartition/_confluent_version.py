@@ -10,11 +10,11 @@ def require_librdkafka(confluent_kafka: ModuleType) -> None:
     """Raises `ImportError` for the rewrite of confluent-kafka that follows version 2.
 
     The rewrite ignores unknown settings, so it would send with its own partitioner without an
-    error. It may keep the module `cimpl` for compatibility, so the version is checked too.
+    error. It may keep `libversion` for compatibility, so its version, 4, is checked too.
     """
     version = str(getattr(confluent_kafka, "__version__", "unknown"))
     major = version.partition(".")[0]
-    if not hasattr(confluent_kafka, "cimpl") or (major.isdecimal() and int(major) >= 3):
+    if not hasattr(confluent_kafka, "libversion") or (major.isdecimal() and int(major) >= 4):
         raise ImportError(
             f"confluent-kafka must be version 2, which is built on librdkafka, got {version}: "
             f"pip install {REQUIREMENT}"
