@@ -11,7 +11,7 @@ import uuid
 from contextlib import ExitStack, closing
 
 import pytest
-from confluent_kafka import Consumer
+from confluent_kafka import Consumer, Producer
 from confluent_kafka.admin import AdminClient
 from kafka_broker import TARGET
 from waiting import wait_until
@@ -89,14 +89,28 @@ def placements(topic):
     return {record.key: record.partition for record in topic.read()}
 
 
-@pytest.mark.parametrize("client", ["aiokafka", "confluent_kafka", "kafka_python"])
-def test_an_example_producer_writes_like_kafka_python(new_topic, client):
-    ours, plain = new_topic(6), new_topic(6)
-    program = EXAMPLES / f"{client}_producer.py"
-    printed = subprocess.check_output([sys.executable, program, ours.bootstrap_servers, ours.name])
+def run_example(client, topic):
+    """Runs a client's example producer, and returns the partition that it prints for each key."""
+    command = [sys.executable, EXAMPLES / f"{client}_producer.py", topic.bootstrap_servers]
+    printed = subprocess.check_output([*command, topic.name])
     reports = re.findall(rb"(user-\d) -> partition (\d)", printed)
+    return {key: int(partition) for key, partition in reports}
+
+
+@pytest.mark.parametrize("client", ["aiokafka", "confluent_kafka"])
+def test_an_example_producer_writes_like_kafka_python(new_topic, client):
+    plain = new_topic(6)
     plain.send(KEYS[1:7])
-    assert {key: int(partition) for key, partition in reports} == placements(plain)
+    assert run_example(client, new_topic(6)) == placements(plain)
+
+
+def test_the_example_for_kafka_python_writes_like_librdkafka(new_topic):
+    plain = new_topic(6)
+    producer = Producer({"bootstrap.servers": plain.bootstrap_servers})
+    for number, key in enumerate(KEYS[1:7]):
+        producer.produce(plain.name, str(number), key)
+    assert producer.flush(60) == 0
+    assert run_example("kafka_python", new_topic(6)) == placements(plain)
 
 
 def test_a_listed_topic_is_written_like_kafka_python(new_topic):

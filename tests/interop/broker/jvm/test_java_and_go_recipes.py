@@ -23,7 +23,9 @@ PROGRAMS = [
     for program in DROP_INS
     if parts(program["name"])[0] in ("java", "sarama", "franz-go", "kafka-go")
 ]
-EXAMPLES = [pytest.param(it.values[0]["example"], id=it.id) for it in PROGRAMS] + [
+EXAMPLES = [pytest.param(it.values[0]["example"], id=it.id) for it in PROGRAMS]
+JAVA_EXAMPLES = [it for it in EXAMPLES if it.id.startswith("java@")]
+GO_EXAMPLES = [it for it in EXAMPLES if it not in JAVA_EXAMPLES] + [
     pytest.param([example], id=f"oldest-{os.path.basename(example)}")
     for example in listed("COPARTITION_OLDEST_GO", "oldest_go.ndjson")
 ]
@@ -47,11 +49,18 @@ def assert_has_each_key_once(records, right):
     assert {it.key: it.partition for it in records if it.key in right} == right
 
 
-@pytest.mark.parametrize("example", EXAMPLES)
-def test_an_example_places_an_empty_key_like_java_and_sends_a_null_key(lab, example):
+@pytest.mark.parametrize("example", GO_EXAMPLES)
+def test_a_go_example_places_an_empty_key_like_java_and_sends_a_null_key(lab, example):
     topic = lab.topic(N)
     subprocess.run([*example, lab.bootstrap, topic], check=True, timeout=SECONDS)
     assert_has_each_key_once(lab.read(topic), {key: java(key, N) for key in [*KEYS, b""]})
+
+
+@pytest.mark.parametrize("example", JAVA_EXAMPLES)
+def test_the_java_example_places_keys_like_librdkafka(lab, example, like_librdkafka):
+    topic = lab.topic(N)
+    subprocess.run([*example, lab.bootstrap, topic], check=True, timeout=SECONDS)
+    assert_has_each_key_once(lab.read(topic), like_librdkafka)
 
 
 @pytest.mark.parametrize("program", PROGRAMS)
