@@ -93,6 +93,9 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     }
 
     let mut passed = library_result? + tool_result?;
+    if scope >= Scope::Full {
+        passed += test_tables_without_digests(workspace)?;
+    }
     if scope == Scope::All {
         passed += run_slowest_tests(workspace)?;
     }
@@ -105,6 +108,14 @@ fn test_libraries(workspace: &Workspace) -> Result<usize> {
     // With workspace-hack, each dependency has the same features as in plain `cargo test`.
     cargo.args(["test", "--no-fail-fast", "--package=workspace-hack"]);
     run_tests(cargo.args(LIBRARY_CRATES.map(|name| format!("--package={name}"))))
+}
+
+/// Checks that the core's tables still agree with each other without the feature `digests`.
+fn test_tables_without_digests(workspace: &Workspace) -> Result<usize> {
+    let mut cargo = workspace.cargo();
+    cargo.args(["test", "--package=copartition", "--no-default-features", "--features=std"]);
+    // A client whose default needs a digest has no default in this build.
+    run_tests(cargo.args(["--test=integration", "--", "tables::", "--skip=one_current_default"]))
 }
 
 /// Tests the other crates of plain `cargo test`. `--full` adds the tests that are ignored as slow.

@@ -2269,7 +2269,6 @@ pub(super) const ROWS: &[Row] = &[
         .since("0.9.0")
         .checked("0.9.0"..="0.19.7")
         .read("fluent/fluent-plugin-kafka 0.9.0 to 0.19.7 out_rdkafka2.rb", DELEGATES_TO_TESTED_CLIENT),
-    #[cfg(feature = "digests")]
     Row::client("confluent-kafka-rust")
         .short_name("consistent_random")
         .setting(Setting::named("partitioner.type").value("ConsistentRandomPartitioner").syntax(RUST_MAP_INSERT))
@@ -2295,6 +2294,7 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("java:ignore_keys")
         .checked("1.0.0"..="1.0.0")
         .run("confluent-kafka 1.0.0"),
+    #[cfg(feature = "digests")]
     Row::client("kafka-rust")
         .setting(Setting::code("DefaultPartitioner"))
         .partitioner("kafka-rust")
