@@ -134,6 +134,16 @@ def test_the_pages_of_python_and_node_list_every_public_name() -> None:
         assert {it for it in names if f"`{it}`" not in table} == {"doctor", "moves", "split"}
 
 
+def test_the_readme_command_writes_the_pictured_report(tmp_path: Path) -> None:
+    [block] = [it for it in read_blocks("README.md") if it.text.startswith("copartition identify")]
+    shutil.copytree(ROOT / "examples/data", tmp_path / "examples/data")
+    need((STAGE / "bin/copartition").exists(), "target/stage/bin (cargo xtask stage)")
+    printed = output(STAGE / "bin/copartition", *block.text.split()[1:], cwd=tmp_path)
+    assert printed.endswith("exit code 1\n")
+    report = (tmp_path / "report.html").read_text("utf-8")
+    assert all(name in report for name in ("checkout", "refunds", "librdkafka"))
+
+
 def test_rust_blocks_are_doctests_of_the_core_crate() -> None:
     core = (ROOT / "crates/copartition/src/lib.rs").read_text("utf-8")
     included = re.findall(r'#\[doc = include_str!\("../../../(.+)"\)\]', core)
