@@ -12,6 +12,7 @@ const {
   checkConfluentProducer,
 } = require('./confluent_router.cjs')
 const { setPartitioner } = require('./confluent_set_partitioner.cjs')
+const { connectBetweenRequests } = require('./dependent_admin.cjs')
 const { claimProducer } = require('./interception.cjs')
 const { openPlacements } = require('./librdkafka_placement.cjs')
 const { bindMethods, createWrapper } = require('./producer_wrapper.cjs')
@@ -107,7 +108,10 @@ function partitioned(producer, partitioner, options) {
   }
 
   const methods = { ...bindMethods(producer), send, sendBatch, setSaslCredentials }
-  if (!isStandIn) methods.connect = connect
+  if (!isStandIn) {
+    methods.connect = connect
+    methods.dependentAdmin = (...given) => connectBetweenRequests(producer, producer.dependentAdmin(...given))
+  }
   for (const name of Object.keys(ORDERED_METHODS)) {
     if (typeof producer[name] === 'function') methods[name] = (...given) => afterSends(name, given)
   }

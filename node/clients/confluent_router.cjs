@@ -6,6 +6,7 @@
 // known, so flushes and transactions must wait for them.
 
 const { ConfluentAdmin } = require('./confluent_admin.cjs')
+const { pendingAdminConnection, runRequest } = require('./dependent_admin.cjs')
 const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
 const { checkProducer } = require('./librdkafka_placement.cjs')
@@ -198,6 +199,10 @@ class ConfluentRouter {
       this.counts.stop()
     }
 
+    // An admin client that waits for one of our requests must not meet this method's lock instead.
+    const adminConnection = pendingAdminConnection(this.#producer._getInternalClient?.())
+    if (adminConnection) await adminConnection
+
     const holdsLock = name === 'flush' || name === 'disconnect'
     const result = await (holdsLock ? this.admin.during(callMethod()) : callMethod())
     if (name === 'abort' || name === 'transaction') this.#transactionError = undefined
@@ -213,7 +218,8 @@ class ConfluentRouter {
   async #requestCount(topic, timeout) {
     this.admin.followTokens()
     if (typeof this.#producer._getInternalClient === 'function') {
-      const count = await requestCount(this.#producer._getInternalClient(), topic, timeout)
+      const client = this.#producer._getInternalClient()
+      const count = await runRequest(client, () => requestCount(client, topic, timeout))
       if (count > 0) return count
     }
     return this.admin.requestCount(topic, timeout)

@@ -14,10 +14,12 @@ const {
   afterClientCreation,
   checkConfluentProducer,
 } = require('./confluent_router.cjs')
+const { connectBetweenRequests } = require('./dependent_admin.cjs')
 const {
   claimProducer,
   defineMethod,
   getNativeClient,
+  interceptKeepingSpy,
   interceptMethod,
   missingMemberError,
 } = require('./interception.cjs')
@@ -50,7 +52,7 @@ function setPartitioner(producer, partitioner, options) {
   /** @type {Router | undefined} */
   let router
   // A dependent admin client updates librdkafka's metadata, so the counts from `connect` can be
-  // older than the client's. A spy on that method stays in place, and counts as such a client.
+  // older than the client's. A spy on that method may already have created such a client.
   let hasAdmin = Object.hasOwn(producer, 'dependentAdmin')
   /** @param {string} topic */
   const isLeftToClient = (topic) => placements.placementOf(topic).isSetIn(client.globalConfig)
@@ -89,13 +91,11 @@ function setPartitioner(producer, partitioner, options) {
     return result
   })
 
-  if (!hasAdmin) {
-    interceptMethod(producer, 'dependentAdmin', (createAdmin, ...args) => {
-      hasAdmin = true
-      router?.counts.setInitialCounts(NO_METADATA)
-      return createAdmin(...args)
-    })
-  }
+  interceptKeepingSpy(producer, 'dependentAdmin', (createAdmin, ...args) => {
+    hasAdmin = true
+    router?.counts.setInitialCounts(NO_METADATA)
+    return connectBetweenRequests(producer, createAdmin(...args))
+  })
 
   // A decorator that is already installed runs after this interceptor, and may still add keys.
   const isDecorated = Object.hasOwn(producer, 'send')

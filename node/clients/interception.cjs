@@ -82,6 +82,26 @@ function interceptMethod(object, name, interceptor) {
 }
 
 /**
+ * Intercepts a method like `interceptMethod`. If the object has its own function of that name, such
+ * as a test's spy, that function's properties stay readable.
+ *
+ * @param {Producer} object
+ * @param {string} name
+ * @param {Parameters<typeof interceptMethod>[2]} interceptor
+ */
+function interceptKeepingSpy(object, name, interceptor) {
+  if (!Object.hasOwn(object, name) || typeof object[name] !== 'function') {
+    interceptMethod(object, name, interceptor)
+    return
+  }
+  const value = new Proxy(object[name], {
+    apply: (spy, self, args) => interceptor((...rest) => Reflect.apply(spy, self, rest), ...args),
+  })
+  // Unlike `Object.defineProperty`, this accepts a frozen test double.
+  Reflect.defineProperty(object, name, { value })
+}
+
+/**
  * Adds or replaces a method of one object. Like a class's method, an added one is not enumerable.
  *
  * @param {Producer} object
@@ -96,6 +116,7 @@ module.exports = {
   claimProducer,
   defineMethod,
   getNativeClient,
+  interceptKeepingSpy,
   interceptMethod,
   missingMemberError,
 }

@@ -248,6 +248,87 @@ testBoth('a dependent admin client does not connect during a flush', async (inst
   assert.deepEqual(mock.calls, ['flushed', 'connect'])
 })
 
+/** Returns a producer whose requests wait until the test calls one of the functions in `answers`. */
+function createSlowProducer() {
+  const mock = Object.assign(new MockProducer(), { answers: [] })
+  mock.adminCalls = mock.calls
+  mock._getInternalClient().getMetadata = ({ topic: name }, done) => {
+    mock.calls.push(`request ${name}`)
+    mock.answers.push((error) => done(error, { topics: [{ name, partitions: { length: 6 } }] }))
+  }
+  return mock
+}
+
+testBoth(
+  "the user's dependent admin client connects after the running request, before all else",
+  async (install, t) => {
+    for (const [hasSpy, error] of [[false], [true], [false, TRANSPORT_ERROR]]) {
+      const mock = createSlowProducer()
+      if (hasSpy) t.mock.method(mock, 'dependentAdmin')
+      const producer = install(mock, 'java')
+      const sends = ['orders', 'refunds'].map((topic) => producer.send(oneMessage(topic)))
+      const connected = producer.dependentAdmin().connect()
+      await new Promise(setImmediate)
+      assert.deepEqual(mock.calls, ['request orders'])
+
+      mock.answers.shift()(error)
+      await connected
+      await until(() => mock.answers.length > 0)
+      assert.deepEqual(mock.calls, ['request orders', 'connect', 'request refunds'])
+      if (hasSpy) assert.equal(mock.dependentAdmin.mock.callCount(), 1)
+
+      await until(() => {
+        mock.answers.shift()?.()
+        return mock.records.length === 2
+      })
+      await Promise.all(sends)
+      producer.dependentAdmin().connect()
+      assert.equal(mock.calls.at(-1), 'connect', 'without a request, nothing waits')
+    }
+  },
+)
+
+testBoth('a flush does not overtake a waiting admin client', async (install) => {
+  const mock = createSlowProducer()
+  const producer = install(mock, 'java', { refreshInterval: 1 })
+  const sent = producer.send(oneMessage('orders'))
+  mock.answers.shift()()
+  await sent
+  await until(() => mock.answers.length > 0)
+
+  const pending = [producer.dependentAdmin().connect(), producer.flush()]
+  await new Promise(setImmediate)
+  mock.answers.shift()()
+  await Promise.all(pending)
+  assert.deepEqual(mock.calls.slice(2, 4), ['connect', 'flush'])
+})
+
+test('an admin client waits for the requests of every wrapper, and no new one starts', async () => {
+  const mock = createSlowProducer()
+  const [first, second] = [partitioned(mock, 'java'), partitioned(mock, 'java')]
+  const sends = ['a', 'b'].map((topic) => first.send(oneMessage(topic)))
+  sends.push(second.send(oneMessage('c')))
+  const connected = first.dependentAdmin().connect()
+  for (let index = 0; index < 3; index += 1) {
+    mock.answers.shift()()
+    await new Promise(setImmediate)
+  }
+  await Promise.all([connected, ...sends])
+  assert.deepEqual(mock.calls, ['request a', 'request c', 'connect', 'request b'])
+})
+
+testBoth("a test double's admin client keeps its spy, and its error", async (install, t) => {
+  const mock = createSlowProducer()
+  const admin = { connect: t.mock.fn(() => Promise.reject(TRANSPORT_ERROR)) }
+  mock.dependentAdmin = () => admin
+  const producer = install(mock, 'java')
+  const sent = producer.send(oneMessage('orders'))
+  const failed = assert.rejects(producer.dependentAdmin().connect(), TRANSPORT_ERROR)
+  mock.answers.shift()()
+  await Promise.all([sent, failed, producer.flush()])
+  assert.equal(admin.connect.mock.callCount(), 1)
+})
+
 test('the first records use the counts from connect, until librdkafka would drop them', async (t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
@@ -324,6 +405,8 @@ class MockProducer {
   records = []
   /** The names of the called methods among `flush`, `commit`, `abort` and `disconnect`. */
   calls = []
+  /** The names of the methods that were called on its dependent admin clients. */
+  adminCalls = []
   #internalClient
   #isActive = false
 
@@ -372,7 +455,10 @@ class MockProducer {
   partitions = () => this.records.map(({ partition }) => partition)
 
   dependentAdmin() {
-    return { connect() {}, fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR) }
+    return {
+      connect: () => void this.adminCalls.push('connect'),
+      fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
+    }
   }
 
   async transaction() {

@@ -212,6 +212,29 @@ for (const [client, functionName] of COMBINATIONS) {
       await producer.disconnect()
     })
   }
+
+  for (const hasSpy of rdkafka.KafkaJS ? [false, true] : []) {
+    test(`${functionName}: a dependent admin client connects during a refresh; spy: ${hasSpy}`, async (t) => {
+      // With a slow broker and this interval, one of the refreshes is nearly always running.
+      const plainProducer = new rdkafka.KafkaJS.Kafka().producer({
+        'test.mock.num.brokers': 1,
+        'test.mock.broker.rtt': 50,
+        log_level: 0,
+      })
+      if (hasSpy) t.mock.method(plainProducer, 'dependentAdmin')
+      const producer = installKafkaJS(plainProducer, 'java', { refreshInterval: 1 })
+      await producer.connect()
+      for (const name of ['a', 'b', 'c']) {
+        await producer.send({ topic: name, messages: [{ key: 'user-3', value }] })
+        const admin = producer.dependentAdmin()
+        await admin.connect()
+        // The mock cluster does not support this request, but the admin client must return.
+        await assert.rejects(admin.fetchTopicMetadata({ topics: [name], timeout: 500 }))
+        await admin.disconnect()
+      }
+      await producer.disconnect()
+    })
+  }
 }
 
 /** Stops polling first, because the clients can crash if they poll while they disconnect. */

@@ -1,0 +1,78 @@
+// @ts-check
+'use strict'
+
+// Lets the `dependentAdmin()` of a KafkaJS-style producer connect only while none of our requests
+// for a partition count is running on that producer.
+//
+// Such a request holds the lock of the producer's internal client, and the admin client copies that
+// lock when it connects. A copy of a held lock is never released, so the admin client would hang.
+
+const { interceptKeepingSpy } = require('./interception.cjs')
+
+/**
+ * @typedef {object} ClientActivity
+ * @property {Set<Promise<unknown>>} requests The running requests.
+ * @property {Promise<void> | undefined} [adminConnection] Resolves when the admin clients that wait
+ *   for those requests have connected.
+ */
+
+/** @type {WeakMap<object, ClientActivity>} Several wrappers can share one internal client. */
+const activities = new WeakMap()
+
+/**
+ * Makes an admin client's `connect` wait for the running requests, ahead of the queued ones, and
+ * returns that admin client. The queue itself never empties while the brokers are down.
+ *
+ * @param {import('./interception.cjs').Producer} producer
+ * @param {any} admin The result of the producer's `dependentAdmin()`.
+ */
+function connectBetweenRequests(producer, admin) {
+  if (!admin) return admin
+
+  interceptKeepingSpy(admin, 'connect', (connect, ...args) => {
+    const activity = activities.get(producer._getInternalClient?.())
+    if (!activity?.requests.size) return connect(...args)
+
+    const result = Promise.allSettled(activity.requests).then(() => connect(...args))
+    const connection = Promise.allSettled([result]).then(() => {
+      if (activity.adminConnection === connection) activity.adminConnection = undefined
+    })
+    activity.adminConnection = connection
+    return result
+  })
+  return admin
+}
+
+/**
+ * Returns a promise that resolves when the waiting admin clients of an internal client have
+ * connected, or undefined if none is waiting. Await it before a call that takes the client's lock.
+ *
+ * @param {object} client
+ */
+const pendingAdminConnection = (client) => activities.get(client)?.adminConnection
+
+/**
+ * Runs a request on an internal client after its waiting admin clients, and resolves to the result.
+ *
+ * @template T
+ * @param {object} client
+ * @param {() => Promise<T>} sendRequest
+ */
+async function runRequest(client, sendRequest) {
+  while (pendingAdminConnection(client)) await pendingAdminConnection(client)
+
+  const request = sendRequest()
+  // A producer has no internal client before it connects, and the request then fails.
+  if (!client) return request
+
+  const activity = activities.get(client) ?? { requests: new Set() }
+  activities.set(client, activity)
+  activity.requests.add(request)
+  try {
+    return await request
+  } finally {
+    activity.requests.delete(request)
+  }
+}
+
+module.exports = { connectBetweenRequests, pendingAdminConnection, runRequest }
