@@ -1,4 +1,4 @@
-"""Tests that a confluent-kafka without librdkafka is rejected before anything is sent."""
+"""Tests that a confluent-kafka without librdkafka is rejected, and what happens with a mock of it."""
 
 import os
 import subprocess
@@ -18,6 +18,14 @@ REWRITES = {
     "3.0.0rc1": "__version__ = '3.0.0rc1'",
     "unknown": "",
 }
+# A module that a service's tests might write, with only the names that the drop-in imports.
+FAKE_CLIENT = """
+fake = sys.modules["confluent_kafka"] = types.ModuleType("confluent_kafka")
+fake.Producer = type("Producer", (), {})
+fake.SerializingProducer = type("SerializingProducer", (fake.Producer,), {})
+fake.KafkaError = Exception
+fake.cimpl = fake.serializing_producer = fake
+"""
 
 
 @pytest.fixture(params=REWRITES)
@@ -49,6 +57,48 @@ def test_the_copier_names_the_version_to_install(rewrite: Rewrite) -> None:
     assert result.returncode == 2
     assert result.stderr.endswith(f"got {version}: {HINT}\n")
     assert "Traceback" not in result.stderr
+
+
+def run_script(*parts: str) -> subprocess.CompletedProcess[str]:
+    script = "\n".join(["import sys, types", "from unittest.mock import MagicMock, Mock", *parts])
+    command = [sys.executable, "-W", "error", "-c", script]
+    return subprocess.run(command, capture_output=True, text=True, check=False)
+
+
+@pytest.mark.parametrize(
+    "mock",
+    ["MagicMock()", "Mock()", "MagicMock(__version__='2.3.0')", "types.ModuleType('fake')"],
+)
+def test_the_advice_for_a_mocked_client_works(mock: str) -> None:
+    replace_client = f"sys.modules['confluent_kafka'] = {mock}"
+    error = run_script(replace_client, "import copartition.confluent").stderr
+    [message] = [line for line in error.splitlines() if line.startswith("ImportError: ")]
+    assert "pip install" not in error
+
+    advice = message.rpartition(": ")[2]
+    result = run_script(
+        replace_client,
+        advice,
+        "import copartition.confluent",
+        "from copartition.confluent import Producer",
+        "copartition.confluent.Producer({}, partitioner='java').produce('orders')",
+        "Producer.return_value.produce.assert_called_once_with('orders')",
+    )
+    assert (result.returncode, result.stderr) == (0, "")
+
+
+@pytest.mark.parametrize(
+    ("attributes", "is_accepted"),
+    [
+        ("", True),
+        ("fake.__version__, fake.libversion = '2.3.0', lambda: ('2.3.0', 0)", True),
+        ("fake.__version__, fake.libversion = '4.0.0', lambda: ('4.0.0', 0)", False),
+        ("fake.__version__ = '2.3.0'", False),
+    ],
+)
+def test_a_fake_client_is_refused_only_for_its_version(attributes: str, is_accepted: bool) -> None:
+    result = run_script(FAKE_CLIENT, attributes, "import copartition.confluent")
+    assert (result.returncode == 0, HINT not in result.stderr) == (is_accepted, is_accepted)
 
 
 def test_the_extra_excludes_the_rewrite() -> None:

@@ -1,5 +1,6 @@
-"""Rejects the versions of confluent-kafka that are not built on librdkafka."""
+"""Rejects the versions of confluent-kafka that are not built on librdkafka, and mocks of it."""
 
+from importlib.machinery import ModuleSpec
 from types import ModuleType
 
 # The argument for `pip install` that selects a supported version, quoted for a shell.
@@ -19,3 +20,30 @@ def require_librdkafka(confluent_kafka: ModuleType) -> None:
             f"confluent-kafka must be version 2, which is built on librdkafka, got {version}: "
             f"pip install {REQUIREMENT}"
         )
+
+
+def require_base_classes(confluent_kafka: ModuleType) -> None:
+    """Raises `ImportError` unless the module has producer classes that the drop-in can extend.
+
+    A test's hand-written module with those classes is accepted if it claims no version.
+    """
+    has_classes = _has_producer_classes()
+    is_installed = isinstance(getattr(confluent_kafka, "__spec__", None), ModuleSpec)
+    if hasattr(confluent_kafka, "__version__") or (is_installed and not has_classes):
+        require_librdkafka(confluent_kafka)
+    if not has_classes:
+        raise ImportError(
+            "confluent_kafka lacks the real producer classes, so it seems to be a mock. Replace "
+            'copartition.confluent too: sys.modules["copartition.confluent"] = MagicMock()'
+        )
+
+
+def _has_producer_classes() -> bool:
+    """Returns whether the modules of confluent-kafka that define its producers have classes."""
+    try:
+        from confluent_kafka import cimpl, serializing_producer
+
+        producers: list[object] = [cimpl.Producer, serializing_producer.SerializingProducer]
+    except (ImportError, AttributeError):
+        return False
+    return all(isinstance(producer, type) for producer in producers)

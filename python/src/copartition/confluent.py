@@ -17,13 +17,13 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, Generic, overload
 
 from copartition._confluent_version import REQUIREMENT as _REQUIREMENT
-from copartition._confluent_version import require_librdkafka
+from copartition._confluent_version import require_base_classes
 from copartition._requirement import requirement
 
 with requirement("copartition.confluent needs confluent-kafka", _REQUIREMENT, "confluent_kafka"):
     import confluent_kafka
 
-    require_librdkafka(confluent_kafka)
+    require_base_classes(confluent_kafka)
     from confluent_kafka import cimpl, serializing_producer
 
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
