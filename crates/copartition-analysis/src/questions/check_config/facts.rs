@@ -757,6 +757,13 @@ pub(super) static FACTS: &[Fact] = &[
         .text("only silences the warning about the new default of 2.0.0")
         .source("kafkajs 2.2.4, src/index.js"),
     Fact::note("kafkajs")
+        .when(When::Set("createPartitioner"))
+        .text(
+            "createPartitioner applies only in the options of kafka.producer(); new Kafka() \
+             ignores it without an error",
+        )
+        .source("kafkajs 1.16.0 and 2.2.4, src/index.js"),
+    Fact::note("kafkajs")
         .since("2.0.0")
         .when(When::NotSet("createPartitioner"))
         .text(
