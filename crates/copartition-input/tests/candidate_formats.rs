@@ -19,7 +19,7 @@ use std::collections::HashMap;
 use std::io::{Cursor, Read};
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, LostKeys, RecordMetadata};
+use copartition_analysis::records::{Batch, KeyDoubt, LostKeys, RecordMetadata};
 use copartition_analysis::{Error, ErrorKind};
 use copartition_input::{ReadOptions, ReadPurpose, detect};
 
@@ -42,6 +42,13 @@ struct ReadResult {
 impl ReadResult {
     fn records(&self) -> Records {
         self.keys.iter().cloned().zip(self.partitions.iter().copied()).collect()
+    }
+
+    /// Returns the indexes of the keys that may include a message, and do not fit their partitions.
+    fn unexplained_rows(&self) -> Vec<usize> {
+        let is_unexplained =
+            |row: &usize| self.metadata[*row].key_doubt == Some(KeyDoubt::Unexplained);
+        (0..self.metadata.len()).filter(is_unexplained).collect()
     }
 }
 
@@ -758,24 +765,20 @@ fn a_minus_sign_is_not_part_of_a_guessed_format() {
 }
 
 #[test]
-fn a_message_after_a_logged_key_is_an_error_that_names_its_line() {
+fn a_message_after_a_logged_key_marks_its_record() {
     let records = orders();
     let lines = |start, ending, records: &[(String, u32)]| {
         render("", &format!("10:00:00 {start}: partition=$P, key=$K{ending}"), records)
     };
-    let mut error_count = 0;
+    let mut marked_count = 0;
     for ending in [": timeout", ", error=timeout", " (attempt 3)"] {
         for index in 0..records.len() {
             let (before, after) = records.split_at(index);
             let failed = lines("ERROR Failed", ending, &after[..1]);
             let text = lines("INFO Got", "", before) + &failed + &lines("INFO Got", "", after);
             match read(&text) {
-                Err(error) => {
-                    let error = error.to_string();
-                    let names_line = error.contains(&format!(":{}: ", index + 1));
-                    assert!(names_line || error.contains("cannot tell"), "{error}");
-                    error_count += 1;
-                }
+                Err(error) => assert!(error.to_string().contains("cannot tell"), "{error}"),
+                Ok(result) if result.unexplained_rows() == [index] => marked_count += 1,
                 // The longer key can fit the same partition, and then causes no false fault.
                 Ok(result) => {
                     let count = PartitionCount::new(12).unwrap();
@@ -787,7 +790,7 @@ fn a_message_after_a_logged_key_is_an_error_that_names_its_line() {
             }
         }
     }
-    assert!(error_count >= 90, "{error_count}");
+    assert!(marked_count >= 90, "{marked_count}");
 }
 
 #[test]
@@ -801,11 +804,12 @@ fn a_logged_key_on_a_wrong_partition_is_read_if_it_looks_like_the_others() {
             keys.map(|key| (key.clone(), java.partition(key.as_bytes(), count))).collect();
         records[30].1 = (records[30].1 + 1) % 12;
         let text = render("", "INFO Got: partition=$P, key=$K", &records);
-        assert_eq!(read(&text).unwrap().records(), records, "{names:?}");
+        let result = read(&text).unwrap();
+        assert_eq!((result.records(), result.unexplained_rows()), (records.clone(), Vec::new()));
 
         let failed = format!("{}: timeout", records[0].0);
         let other_partition = (java.partition(failed.as_bytes(), count) + 1) % 12;
         let text = format!("{text}ERROR Failed: partition={other_partition}, key={failed}\n");
-        assert!(read(&text).unwrap_err().to_string().contains(":61: "), "{names:?}");
+        assert_eq!(read(&text).unwrap().unexplained_rows(), [60], "{names:?}");
     }
 }

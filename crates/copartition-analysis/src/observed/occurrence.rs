@@ -200,6 +200,7 @@ impl PackedPosition {
             label,
             value_bytes: None,
             tombstone: None,
+            key_doubt: None,
         }
     }
 }

@@ -19,8 +19,8 @@ use crate::digest::{DigestSample, digest};
 use crate::error::Error;
 use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_COUNTED_PARTITIONS};
 use crate::records::{
-    Batch, Coverage, KeyFidelity, KeyTable, LabelInterner, LineError, Record, RecordMetadata,
-    RecordSource, checked_add_records, for_each_batch, partition_range_error,
+    Batch, Coverage, DoubtfulLines, KeyFidelity, KeyTable, LabelInterner, LineError, Record,
+    RecordMetadata, RecordSource, checked_add_records, for_each_batch, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the copy that [`ObservedTopic::map_keys`] makes. The copy exists
@@ -65,6 +65,9 @@ pub struct ObservedTopic {
     census_options: Option<CensusOptions>,
     /// Present once `keys` has become a sample, if there are `census_options`.
     census: Option<Box<Census>>,
+    doubtful_lines: DoubtfulLines,
+    /// A second summary that lacks the doubtful records. It starts at the first of them.
+    without_doubtful: Option<Box<Self>>,
 }
 
 impl ObservedTopic {
@@ -101,6 +104,8 @@ impl ObservedTopic {
             last_partition: None,
             census_options: None,
             census: None,
+            doubtful_lines: DoubtfulLines::default(),
+            without_doubtful: None,
         }
     }
 
@@ -128,6 +133,7 @@ impl ObservedTopic {
     /// is not below the partition count. The error includes the record's line number.
     pub fn read_source(&mut self, source: &mut dyn RecordSource) -> Result<(), Error> {
         let mut batch = Batch::new();
+        let name = source.name().to_string();
         let info = source.info();
         self.is_source_sampled |= info.is_key_sample;
         self.is_count_known |= info.partition_count == Some(self.partition_count);
@@ -138,19 +144,22 @@ impl ObservedTopic {
             for label in source.info().labels.iter().skip(label_indexes.len()) {
                 label_indexes.push(intern_label(&mut self.labels, label));
             }
-            self.add_checked_batch(&batch, |label| label_indexes.get(label as usize).copied())
-                .map_err(|error| error.into_located_error(source))?;
+            self.add_checked_batch(&name, &batch, |label| {
+                label_indexes.get(label as usize).copied()
+            })
+            .map_err(|error| error.into_located_error(source))?;
 
             // A census mostly waits for memory, so the source reads ahead from then on. New labels
             // cannot be translated meanwhile, so the numbers must already agree.
             if self.census.is_some() && self.labels == source.info().labels {
-                for_each_batch(source, |batch| self.add_checked_batch(batch, Some))?;
+                for_each_batch(source, |batch| self.add_checked_batch(&name, batch, Some))?;
                 self.labels = source.info().labels.to_vec();
                 break;
             }
         }
 
         self.read_metadata(source);
+        self.doubtful_lines.read_confirming_flags(source);
         self.metadata.coverage.merge(source.info().coverage());
         self.read_cleanup_policy(source);
         Ok(())
@@ -160,6 +169,7 @@ impl ObservedTopic {
     /// to an index of `self.labels`.
     fn add_checked_batch(
         &mut self,
+        source: &str,
         batch: &Batch,
         to_index: impl Fn(u32) -> Option<u32>,
     ) -> Result<(), LineError> {
@@ -167,6 +177,14 @@ impl ObservedTopic {
         for (row, mut record) in batch.records().enumerate() {
             self.prefetch(batch, row);
             record.metadata.label = record.metadata.label.and_then(&to_index);
+            if record.metadata.key_doubt.is_some() {
+                self.doubtful_lines.add(source, &record);
+                if self.without_doubtful.is_none() {
+                    self.without_doubtful = Some(Box::new(self.map_keys(|key| key)));
+                }
+            } else if let Some(topic) = &mut self.without_doubtful {
+                topic.add_record(&record).map_err(LineError::at_line(record.line))?;
+            }
             self.add_record(&record).map_err(LineError::at_line(record.line))?;
         }
         Ok(())
@@ -392,6 +410,17 @@ impl ObservedTopic {
     /// Returns what is known about the topic besides its keys.
     pub(crate) const fn metadata(&self) -> &TopicMetadata {
         &self.metadata
+    }
+
+    /// Returns the lines of a log whose keys may include a message.
+    pub(crate) const fn doubtful_lines(&self) -> &DoubtfulLines {
+        &self.doubtful_lines
+    }
+
+    /// Returns a summary of the records that are not doubtful.
+    pub(crate) fn without_doubtful(&self) -> Self {
+        let topic = self.without_doubtful.as_deref().unwrap_or(self).clone();
+        Self { metadata: self.metadata.clone(), labels: self.labels.clone(), ..topic }
     }
 
     /// Returns the distinct labels of the records.

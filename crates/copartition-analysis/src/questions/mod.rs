@@ -7,6 +7,7 @@
 pub(crate) mod check_config;
 pub(crate) mod choose_key;
 pub(crate) mod compare;
+mod doubtful_lines;
 pub(crate) mod explain;
 #[cfg(feature = "command")]
 pub(crate) mod find;

@@ -85,6 +85,17 @@ pub struct RecordMetadata {
     pub tombstone: Option<bool>,
     /// The record's label, as an index into [`SourceInfo::labels`](super::SourceInfo::labels).
     pub label: Option<u32>,
+    /// Why the key may include a message that follows it in a line of a log.
+    pub key_doubt: Option<KeyDoubt>,
+}
+
+/// Why a logged key may include a message, as in `key=user-7: timeout`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeyDoubt {
+    /// The key has an unusual separator. It fits its partition, but possibly by chance.
+    UnusualSeparator,
+    /// The key has an unusual separator, and no rule of the other keys explains its partition.
+    Unexplained,
 }
 
 impl RecordMetadata {

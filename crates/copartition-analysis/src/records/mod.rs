@@ -13,6 +13,7 @@
 mod batch;
 mod batch_placements;
 mod coverage;
+mod doubtful_lines;
 mod event;
 mod filter;
 mod first_values;
@@ -31,9 +32,10 @@ mod source_info;
 mod table_key;
 mod validation;
 
-pub use batch::{Batch, Record, RecordMetadata};
+pub use batch::{Batch, KeyDoubt, Record, RecordMetadata};
 pub(crate) use batch_placements::BatchPlacements;
 pub use coverage::{Coverage, HiddenOffsets};
+pub(crate) use doubtful_lines::DoubtfulLines;
 pub(crate) use event::event_fields;
 pub use event::{JsonEventSource, KEY_SEPARATOR, for_each_json_field, join_key, push_event_field};
 pub use filter::RecordFilter;

@@ -27,6 +27,8 @@ pub struct SourceInfo<'a> {
     pub key_field: Option<&'a str>,
     /// The name of a field that probably has the records' timestamps, if none are being read.
     pub time_field: Option<&'a str>,
+    /// The flags with which the user can confirm a guessed format, so that no line is doubtful.
+    pub confirming_flags: Option<&'a str>,
     /// Warnings about suspicious records, one line each.
     pub warnings: Vec<String>,
     /// The lines or elements of the input that are neither records nor headers.

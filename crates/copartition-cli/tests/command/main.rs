@@ -17,6 +17,7 @@ mod corpus;
 mod escaping;
 mod help;
 mod key_field;
+mod logs;
 mod manual;
 #[cfg(target_os = "linux")]
 mod memory;

@@ -19,7 +19,7 @@ fn assert_says(command: &str, input: &str, phrase: &str, is_expected: bool) {
 }
 
 /// Returns 40 records that Java wrote to 12 partitions, with `KEY` and `PART` replaced in `line`.
-fn orders(line: &str) -> String {
+pub(crate) fn orders(line: &str) -> String {
     let dump = std::fs::read_to_string(repo_path("examples/data/orders.ndjson")).unwrap();
     let format = |json| {
         let record: Value = serde_json::from_str(json).unwrap();

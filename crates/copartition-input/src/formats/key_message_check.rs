@@ -1,13 +1,15 @@
-//! Finds the lines of a log in which a message has become a part of the key.
+//! Finds the lines of a log in which a message may have become a part of the key.
 //!
 //! A guessed format such as `key=%k` reads `key=user-7: timeout` as the key `user-7: timeout`, which
 //! then seems to be on the wrong partition.
 
 use copartition::{PartitionCount, Rule};
+use copartition_analysis::records::KeyDoubt;
 use copartition_analysis::{HashedForm, RuleFit};
 use memchr::memmem;
 
 use super::first_records::{MIN_EXPLAINED_KEYS, find_explaining_rules};
+use super::line_format::EXTRA_COLUMN;
 
 /// The texts with which a message may start after a key.
 const SEPARATORS: [&str; 7] = [" ", "\t", ": ", ", ", "; ", " - ", " ("];
@@ -17,19 +19,23 @@ const SEPARATORS: [&str; 7] = [" ", "\t", ": ", ", ", "; ", " - ", " ("];
 pub(super) struct KeyMessageCheck {
     /// The separators that the log's real keys are not known to contain.
     separators: Vec<&'static str>,
-    /// The rules that explain the keys without those separators.
+    /// Whether the real keys contain the byte that separates the log's own fields.
+    allows_extra_column: bool,
+    /// The rules that explain the keys without an unusual separator.
     rules: Vec<&'static Rule>,
     partition_count: PartitionCount,
 }
 
 impl KeyMessageCheck {
-    /// Creates the check from a sample of keys with their partitions, or returns `None` if no rule
-    /// explains them. Without a `partition_count`, the highest partition is taken as the last.
+    /// Creates the check from a sample of keys with their partitions, for a log that has
+    /// `field_separator` between its fields. Without a `partition_count`, the highest partition is
+    /// taken as the last, and the result is `None` if there is none.
     ///
     /// A separator belongs to the keys if the partitions confirm the keys that contain it. So in a
     /// log of city names, `New York` is an ordinary key, and `New York: timeout` is not.
     pub(super) fn find(
         sample: &[(&[u8], u32)],
+        field_separator: u8,
         partition_count: Option<PartitionCount>,
     ) -> Option<Self> {
         let is_part_of_keys = |separator: &str| {
@@ -47,9 +53,23 @@ impl KeyMessageCheck {
             ordinary.map(|(key, partition)| (key.to_vec(), *partition)).collect();
         keys.sort_unstable();
         keys.dedup();
-        let last_partition = keys.iter().map(|(_, partition)| *partition).max()?;
+        let last_partition = keys.iter().map(|(_, partition)| *partition).max();
         let partition_count =
-            partition_count.or(PartitionCount::new(last_partition.saturating_add(1)))?;
+            partition_count.or_else(|| PartitionCount::new(last_partition?.saturating_add(1)))?;
+
+        // As in other files, the first key shows which columns are usual. If it does not fit its
+        // partition, it may itself include a message, so all keys must have the extra column.
+        let (first_key, first_partition) = sample.first()?;
+        let is_first_explained = || {
+            let rules = find_explaining_rules(&keys, partition_count);
+            let partition = rules.first().map(|rule| rule.partition(first_key, partition_count));
+            partition == Some(*first_partition)
+        };
+        let allows_extra_column = sample.iter().all(|(key, _)| key.contains(&field_separator))
+            || (first_key.contains(&field_separator) && is_first_explained());
+        if !allows_extra_column {
+            keys.retain(|(key, _)| !key.contains(&field_separator));
+        }
 
         let mut rules = find_explaining_rules(&keys, partition_count);
         // A rare variant of a rule can agree with it on short keys, and fit a message by chance.
@@ -58,13 +78,23 @@ impl KeyMessageCheck {
                 variant.partition(key, partition_count) == rule.partition(key, partition_count)
             })
         });
-        (!rules.is_empty()).then_some(Self { separators, rules, partition_count })
+        // Without a rule, the partitions cannot show which separators are unusual.
+        if rules.is_empty() {
+            separators.clear();
+        }
+        Some(Self { separators, allows_extra_column, rules, partition_count })
     }
 
-    /// Returns whether a key has an unusual separator, and no rule maps it to `partition`.
-    pub(super) fn may_include_message(&self, key: &[u8], partition: u32) -> bool {
-        contains_any(key, &self.separators)
-            && self.rules.iter().all(|rule| rule.partition(key, self.partition_count) != partition)
+    /// Returns why a key may include a message, if it has an unusual separator. `shape` is that of
+    /// the key's row.
+    pub(super) fn find_doubt(&self, key: &[u8], partition: u32, shape: u8) -> Option<KeyDoubt> {
+        let has_unusual_column = shape & EXTRA_COLUMN != 0 && !self.allows_extra_column;
+        if !has_unusual_column && !contains_any(key, &self.separators) {
+            return None;
+        }
+        let is_explained =
+            self.rules.iter().any(|rule| rule.partition(key, self.partition_count) == partition);
+        Some(if is_explained { KeyDoubt::UnusualSeparator } else { KeyDoubt::Unexplained })
     }
 }
 

@@ -22,6 +22,9 @@ use super::row::{
 };
 use super::text_bytes::strip_carriage_return;
 
+/// The bit of a row's shape that is set if its key seems to include another column.
+pub(super) const EXTRA_COLUMN: u8 = 1;
+
 /// A field's slot, if the field is read, and the literal text that follows the field.
 type Field = (Option<usize>, Vec<u8>);
 
@@ -168,6 +171,11 @@ impl LineFormatParser {
 
     pub(super) fn ends_with_key(&self) -> bool {
         matches!(self.fields.last(), Some((Some(KEY_SLOT), after)) if after.is_empty())
+    }
+
+    /// Returns the byte that separates the key from the field next to it.
+    pub(super) fn key_separator(&self) -> u8 {
+        self.key_separator
     }
 
     /// Returns the literal text that follows `%k` in the format.

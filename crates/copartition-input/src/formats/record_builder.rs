@@ -13,8 +13,8 @@ use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
 use copartition_analysis::records::{
-    Batch, FirstValues, KeyFidelity, LabelInterner, LabelSource, LostKeys, RecordMetadata,
-    SkippedKind, SourceInfo,
+    Batch, FirstValues, KeyDoubt, KeyFidelity, LabelInterner, LabelSource, LostKeys,
+    RecordMetadata, SkippedKind, SourceInfo,
 };
 
 use super::dump_tools::{self, ToolId};
@@ -23,6 +23,7 @@ use super::first_records::FirstRecords;
 use super::key_encoding::KeyEncoding;
 use super::key_literals::{Decoration, LiteralDetector};
 use super::key_writer::{self, KeyOutcome};
+use super::line_format::EXTRA_COLUMN;
 use super::null_words::{is_null_value, may_be_null};
 use super::parser::{
     LineError, RecordParser, RowSink, classify_filler_line, excerpt, inconsistent_records_message,
@@ -199,6 +200,7 @@ impl RecordBuilder {
             first_values: self.first_values.values(),
             key_field: self.mapping.field_name(KEY_SLOT),
             time_field: self.mapping.likely_timestamp_field.as_deref(),
+            confirming_flags: self.mapping.confirming_flags.as_deref(),
             warnings: warnings.map(|warning| format!("{name}: {warning}")).collect(),
             skipped: skipped.into(),
             lost_keys: self.lost_keys(),
@@ -290,7 +292,7 @@ impl RecordBuilder {
 
         let partition = self.parse_partition(row)?;
         let weight = self.parse_weight(row)?;
-        let metadata = self.parse_metadata(row)?;
+        let mut metadata = self.parse_metadata(row)?;
 
         let key_start = batch.key_buffer().len();
         let outcome =
@@ -314,7 +316,7 @@ impl RecordBuilder {
             {
                 self.detect_literals(row, key);
             }
-            skipped = self.compare_with_first(row, key.zip(partition))?.or(skipped);
+            skipped = self.compare_with_first(row, key.zip(partition), &mut metadata)?.or(skipped);
         }
         if let Some(kind) = skipped {
             self.skip_tracker.count(kind, row.line);
@@ -384,7 +386,7 @@ impl RecordBuilder {
         let has_labels = self.labels.label_source().is_some();
         let label = if has_labels { self.intern_label(row, timestamp) } else { None };
         let offset = offset.map(|offset| offset as i64);
-        Ok(RecordMetadata { offset, timestamp, value_bytes, tombstone, label })
+        Ok(RecordMetadata { offset, timestamp, value_bytes, tombstone, label, key_doubt: None })
     }
 
     /// Counts a suspicious key, and returns the reason if its record must be skipped.
@@ -426,42 +428,52 @@ impl RecordBuilder {
     /// fingerprint of its structure) differs from the first record's, so that its key may be in
     /// another field. It is accepted unless the first records *contradict* it, which means that no
     /// partitioning rule that explains them maps its key to its partition. Nothing is contradicted
-    /// without a partition count or an earlier key. A log's key that may include a message counts
-    /// as contradicted too.
+    /// without a partition count or an earlier key.
     ///
     /// With `ReadPurpose::KeysAndPartitions`, a contradicted record is skipped if it may be
     /// truncated, and is an error otherwise. With other purposes it is kept, and counted for a
-    /// warning. `key_and_partition` is `None` if the key is null, empty or lost, or there is no
-    /// partition.
+    /// warning. A log's key that may include a message is treated alike, but is marked in
+    /// `metadata` instead of being an error, because the verdict may not depend on it.
+    ///
+    /// `key_and_partition` is `None` if the key is null, empty or lost, or there is no partition.
     #[cold]
     fn compare_with_first(
         &mut self,
         row: &Row<'_>,
         key_and_partition: Option<(&[u8], u32)>,
+        metadata: &mut RecordMetadata,
     ) -> Result<Option<SkippedKind>, Error> {
         let (options, first_records) = (&self.mapping.options, &mut self.first_records);
+        // An extra column at the end of a log's line is left to the check for messages.
+        let key_message_check = self.mapping.key_message_check.as_ref();
+        let shape = if key_message_check.is_some() { row.shape & !EXTRA_COLUMN } else { row.shape };
+
         if let Some((key, partition)) = key_and_partition {
             let is_guessed = options.key_field.is_none() && options.line_format.is_none();
-            let has_other_shape = is_guessed && first_records.has_different_shape(row.shape);
+            let has_other_shape = is_guessed && first_records.has_different_shape(shape);
             let may_be_truncated = match row.unterminated_slot.map(usize::from) {
                 Some(PARTITION_SLOT) => first_records.may_be_truncated_partition(partition),
                 // The key, or one field of a key that has several.
                 slot => matches!(slot, Some(KEY_SLOT | FIXED_SLOT_COUNT..)),
             };
-            let key_message_check = self.mapping.key_message_check.as_ref();
-            let is_contradicted = key_message_check
-                .is_some_and(|check| check.may_include_message(key, partition))
-                || ((has_other_shape || may_be_truncated)
-                    && first_records.contradicts(key, partition));
-            if is_contradicted {
-                if options.purpose != ReadPurpose::KeysAndPartitions {
-                    self.counts.doubtful_records += 1;
-                    self.counts.first_doubtful_line.get_or_insert(row.line);
-                } else if may_be_truncated {
+            let is_contradicted =
+                (has_other_shape || may_be_truncated) && first_records.contradicts(key, partition);
+            let key_doubt =
+                key_message_check.and_then(|check| check.find_doubt(key, partition, row.shape));
+            let checks_partitions = options.purpose == ReadPurpose::KeysAndPartitions;
+            if checks_partitions {
+                metadata.key_doubt = key_doubt;
+            }
+
+            if is_contradicted || key_doubt == Some(KeyDoubt::Unexplained) {
+                if checks_partitions && may_be_truncated {
                     return Ok(Some(SkippedKind::CutLine));
-                } else {
+                }
+                if checks_partitions && is_contradicted {
                     return Err(self.changed_fields_error(key));
                 }
+                self.counts.doubtful_records += 1;
+                self.counts.first_doubtful_line.get_or_insert(row.line);
             }
         }
 
@@ -471,8 +483,9 @@ impl RecordBuilder {
             // of first records.
             None if self.mapping.has_slot(PARTITION_SLOT) => first_records.add_null(),
             // In an input without partitions this adds `None`, which only counts the row.
-            _ => first_records
-                .add(key_and_partition.map(|(key, partition)| (key, partition, row.shape))),
+            _ => {
+                first_records.add(key_and_partition.map(|(key, partition)| (key, partition, shape)))
+            }
         }
         Ok(None)
     }
@@ -488,10 +501,7 @@ impl RecordBuilder {
             return error.with_hint(&format!(". {}", dump_tools::DUMP_HINT));
         };
         // A guessed line format contains words of the input, so `--redact` must hide the flags.
-        let is_log = self.mapping.key_message_check.is_some();
-        let log_hint =
-            if is_log { " If the key includes a message, remove that line." } else { "" };
-        let unredacted = format!("{error}.{log_hint} If this key is correct, add: {flags}");
+        let unredacted = format!("{error}. If this key is correct, add: {flags}");
         error.with_unredacted_text(unredacted)
     }
 

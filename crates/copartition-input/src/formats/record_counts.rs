@@ -36,7 +36,7 @@ pub(super) struct RecordCounts {
     /// The line and the redacted error of the first such field.
     pub(super) first_unreadable: Option<String>,
     /// The records that were accepted although their key may be truncated or from another field
-    /// (see `first_records`).
+    /// (see `first_records`), or may include a message (see `key_message_check`).
     pub(super) doubtful_records: u64,
     pub(super) first_doubtful_line: Option<u64>,
 }

@@ -26,10 +26,12 @@ use self::topic_pair::TopicPair;
 use crate::answer::{AnalysisResult, SCHEMA_VERSION};
 use crate::defaults;
 use crate::error::Error;
+use crate::health::CheckCommand;
 use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
+use crate::questions::doubtful_lines::check_doubtful_lines;
 use crate::questions::identify::Identified;
 use crate::records::RecordSource;
 use crate::report::KeyOrigin;
@@ -61,13 +63,17 @@ impl CompareOptions {
     ///
     /// # Errors
     ///
-    /// Returns an error if there are fewer than two topics.
+    /// Returns an error if there are fewer than two topics, or if a log's only misplaced keys may
+    /// include a message.
     pub fn run(&self, topics: &[TopicToCompare]) -> Result<Compared, Error> {
         let count = topics.len();
         if count < 2 {
             return Err(Error::new(format_args!(
                 "at least 2 topics are needed to compare, got {count}"
             )));
+        }
+        for topic in topics {
+            check_doubtful_lines(&topic.observed, CheckCommand::Compare)?;
         }
         Ok(compare(topics, &self.key_display, self.top.unwrap_or(defaults::TOP)))
     }

@@ -5,10 +5,12 @@ use copartition::PartitionCount;
 use super::result::{Identified, ReportContext};
 use crate::analysis::Analysis;
 use crate::error::Error;
+use crate::health::CheckCommand;
 use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
 use crate::limits::IDENTIFY_KEY_MEMORY;
 use crate::observed::ObservedTopic;
+use crate::questions::doubtful_lines::check_doubtful_lines;
 use crate::records::{Coverage, RecordSource};
 
 /// The options of `identify`, which finds the partitioners that wrote a topic.
@@ -82,6 +84,7 @@ impl Analysis for IdentifyAnalysis {
     }
 
     fn finish(mut self) -> Result<Identified, Error> {
+        check_doubtful_lines(&self.observed, CheckCommand::Identify)?;
         if self.redact_labels {
             self.observed.redact_labels();
         }

@@ -11,6 +11,7 @@ use crate::advice::{Advice, Diagnosis, format_history_argument};
 use crate::answer::SCHEMA_VERSION;
 use crate::arguments::now_millis;
 use crate::defaults;
+use crate::error::Error;
 use crate::health::{CheckCommand, FindingKind, Health, KeyBytesDoubt};
 use crate::inference::{Inference, Part, Verdict, infer};
 use crate::key::{HashedForm, missing_input_error};
@@ -32,6 +33,18 @@ struct Repair {
 }
 
 impl VerifyAnalysis {
+    /// Fails if the check would pass without the wrong records whose keys may include a message.
+    pub(super) fn check_doubtful_lines(&self) -> Result<(), Error> {
+        let Some(error) = self.doubtful_lines.to_error() else { return Ok(()) };
+        let limit = self.options.max_mismatch.unwrap_or_default();
+        let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
+        let certainly_wrong = wrong.saturating_sub(self.doubtful_records);
+        if limit.allows(wrong, checked) || !limit.allows(certainly_wrong, checked) {
+            return Ok(());
+        }
+        Err(error)
+    }
+
     /// Builds the result. `diagnosis` is `None` unless there are wrong records, or the history has
     /// several partition counts.
     pub(super) fn conclude(mut self, diagnosis: Option<Diagnosis>) -> Verified {

@@ -45,8 +45,8 @@ use crate::key::{
 use crate::limits::{IDENTIFY_KEY_MEMORY, MAX_LISTED_BYTES};
 use crate::observed::ObservedTopic;
 use crate::records::{
-    Batch, BatchPlacements, Coverage, KeyDigestMap, KeyFidelity, LineError, Record, RecordFilter,
-    RecordSource, checked_add_records, for_each_batch, partition_range_error,
+    Batch, BatchPlacements, Coverage, DoubtfulLines, KeyDigestMap, KeyFidelity, LineError, Record,
+    RecordFilter, RecordSource, checked_add_records, for_each_batch, partition_range_error,
 };
 
 /// The memory limit in bytes for the keys of the buffered records.
@@ -156,6 +156,10 @@ pub struct VerifyAnalysis {
     /// Whether the topic's metadata, such as its name, suggests a dead-letter topic.
     may_have_dead_letters: bool,
     coverage: Coverage,
+    /// The wrong records whose keys may include a message of a log.
+    doubtful_lines: DoubtfulLines,
+    /// The number of those records.
+    doubtful_records: u64,
     /// The total length of the keys in `mismatches`.
     listed_bytes: usize,
     /// Whether `mismatches` omits a wrong record.
@@ -204,6 +208,8 @@ impl VerifyAnalysis {
             buffer: Some(RecordBuffer::default()),
             may_have_dead_letters: false,
             coverage: Coverage::default(),
+            doubtful_lines: DoubtfulLines::default(),
+            doubtful_records: 0,
             listed_bytes: 0,
             is_list_truncated: false,
             options,
@@ -263,6 +269,7 @@ impl VerifyAnalysis {
             self.sample.read_cleanup_policy(source);
         }
 
+        self.doubtful_lines.read_confirming_flags(source);
         let info = source.info();
         self.coverage.merge(info.coverage());
         self.sample.lower_key_fidelity(info.key_fidelity);
@@ -482,6 +489,10 @@ impl VerifyAnalysis {
 
         self.totals.wrong_records += record.weight;
         add_record_to(&mut self.misplaced);
+        if record.metadata.key_doubt.is_some() {
+            self.doubtful_records += record.weight;
+            self.doubtful_lines.add(source, record);
+        }
 
         let mut max_listed = self.options.top.unwrap_or(defaults::TOP);
         if self.may_have_dead_letters {
@@ -555,6 +566,7 @@ impl Analysis for VerifyAnalysis {
         {
             self.allow_dead_letters(&diagnosis.inference);
         }
+        self.check_doubtful_lines()?;
         Ok(self.conclude(diagnosis))
     }
 }

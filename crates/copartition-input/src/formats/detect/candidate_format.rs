@@ -38,9 +38,9 @@ pub(in crate::formats) struct CandidateFormat {
     /// Whether a partitioner must explain every sampled key. This is set if an unexplained key
     /// might include part of the record's value.
     pub(super) needs_exact_fit: bool,
-    /// Whether the candidate reads a log whose lines end with the key. Text that a line has after
-    /// its key, such as an error message, then becomes a part of the key.
-    pub(super) has_open_ended_keys: bool,
+    /// The byte that separates the fields, if the candidate reads a log whose lines end with the key.
+    /// Text that a line has after its key, such as an error message, then becomes a part of the key.
+    pub(super) open_key_separator: Option<u8>,
     /// The partitioner fit that confirmed this candidate, if it was selected for that fit.
     pub(super) confirming_fit: Option<RuleFit>,
 }
@@ -102,7 +102,7 @@ impl CandidateFormat {
             flags: Some(SuggestedFlags::default()),
             has_unambiguous_fields: false,
             needs_exact_fit: false,
-            has_open_ended_keys: false,
+            open_key_separator: None,
             confirming_fit: None,
         }
     }

@@ -15,7 +15,7 @@ use super::candidate_format::CandidateFormat;
 use super::{line_format, sample};
 use crate::formats::field_names;
 use crate::formats::input_head::InputHead;
-use crate::formats::line_format::{escape_literal, has_key_label};
+use crate::formats::line_format::{LineFormatParser, escape_literal, has_key_label};
 use crate::formats::read_options::ReadOptions;
 use crate::formats::row::{
     HEADERS_SLOT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, TOPIC_SLOT, VALUE_SLOT,
@@ -98,7 +98,9 @@ pub(super) fn guess_candidates(head: &InputHead, options: &ReadOptions) -> Vec<C
         if index >= suggested_count || has_quoted_variant {
             guess.flags = None;
         }
-        guess.has_open_ended_keys = format.ends_with("%k");
+        if format.ends_with("%k") {
+            guess.open_key_separator = Some(LineFormatParser::new(format).ok()?.key_separator());
+        }
         Some(guess)
     };
     formats.iter().enumerate().filter_map(to_guess).collect()

@@ -29,9 +29,9 @@ pub(super) fn refine_candidate(
     mapping.date_order = mapping.date_order.or_else(|| sample.date_order());
     mapping.may_have_decoded_json = has_unconfirmed_json_keys(mapping, sample);
     mapping.hashed_null_words = find_hashed_null_words(mapping, sample);
-    if candidate.has_open_ended_keys {
+    if let Some(separator) = candidate.open_key_separator {
         mapping.key_message_check = sample.decoded_keys(mapping).and_then(|keys| {
-            KeyMessageCheck::find(&observations(&keys), mapping.options.partition_count)
+            KeyMessageCheck::find(&observations(&keys), separator, mapping.options.partition_count)
         });
     }
 
