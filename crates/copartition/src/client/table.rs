@@ -930,8 +930,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("librdkafka:consistent_random")
         .default()
-        .checked("0.6.0"..="0.39.0")
-        .run("rdkafka 0.39.0"),
+        .checked("0.6.0"..="0.40.0")
+        .run("rdkafka 0.40.0"),
     Row::client("rdkafka")
         .short_name("murmur2_random")
         .setting(
@@ -941,8 +941,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("librdkafka:murmur2_random")
         .since("0.18.0")
-        .checked("0.18.0"..="0.39.0")
-        .run("rdkafka 0.39.0"),
+        .checked("0.18.0"..="0.40.0")
+        .run("rdkafka 0.40.0"),
     Row::client("rdkafka")
         .short_name("fnv1a_random")
         .setting(
@@ -951,8 +951,8 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax(r#".set("NAME", "VALUE")"#),
         )
         .partitioner("librdkafka:fnv1a_random")
-        .checked("0.24.0"..="0.39.0")
-        .run("rdkafka 0.39.0"),
+        .checked("0.24.0"..="0.40.0")
+        .run("rdkafka 0.40.0"),
     Row::client("rdkafka")
         .short_name("murmur2_random")
         .setting(
