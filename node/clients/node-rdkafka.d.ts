@@ -76,28 +76,41 @@ export function setPartitioner<P extends Producer, T = never>(
   options?: RefreshingOptions<T>,
 ): P & Counting
 
-/** Wraps a producer so that only the listed topics get another partitioner. Prefer {@link setPartitioner}. */
+/**
+ * Wraps a producer so that only the listed topics get another partitioner.
+ *
+ * @deprecated Use {@link setPartitioner}.
+ */
 export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P & Counting
 /**
  * Wraps a producer so that it uses `partitioner`. Send only with the result.
  *
- * Prefer {@link setPartitioner}, which takes the same arguments. A record that reaches the producer
- * without passing through this wrapper gets the client's own partition.
+ * @deprecated Use {@link setPartitioner}, which needs a name or `topics`, and the client's own
+ * producer. A record that reaches the producer without passing through this wrapper gets the
+ * client's own partition.
  */
 export function partitioned<P extends Producer>(
   producer: P,
   partitioner: string,
   options?: RefreshingOptions,
 ): P & Counting
-/** This overload accepts `topics` of an `interface` type. */
+/**
+ * This overload accepts `topics` of an `interface` type.
+ *
+ * @deprecated Use {@link setPartitioner}.
+ */
 export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P & Counting
-/** This overload accepts `topics` of an `interface` type. */
+/**
+ * This overload accepts `topics` of an `interface` type.
+ *
+ * @deprecated Use {@link setPartitioner}.
+ */
 export function partitioned<P extends Producer, T = never>(
   producer: P,
   partitioner: string,
   options?: RefreshingOptions<T>,
 ): P & Counting
-/** @deprecated Name the partitioner. Without a name it is `java`. */
+/** @deprecated Use {@link setPartitioner}, and name the partitioner. Without a name it is `java`. */
 export function partitioned<P extends Producer>(
   producer: P,
   partitioner?: string,
