@@ -1,4 +1,4 @@
-"""Tests that a confluent-kafka without librdkafka is rejected, and what happens with a mock of it."""
+"""Tests that a confluent-kafka without librdkafka is rejected, and that mocks get advice."""
 
 import os
 import subprocess
