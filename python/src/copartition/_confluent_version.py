@@ -33,7 +33,8 @@ def require_base_classes(confluent_kafka: ModuleType) -> None:
         require_librdkafka(confluent_kafka)
     if not has_classes:
         raise ImportError(
-            "confluent_kafka lacks the real producer classes, so it seems to be a mock. Replace "
+            "confluent_kafka seems to be a mock, because cimpl.Producer or "
+            "serializing_producer.SerializingProducer is not a class. Replace "
             'copartition.confluent too: sys.modules["copartition.confluent"] = MagicMock()'
         )
 
