@@ -8,6 +8,7 @@
 // lock when it connects. A copy of a held lock is never released, so the admin client would hang.
 
 const { interceptKeepingSpy } = require('./interception.cjs')
+const { listMethods } = require('./producer_wrapper.cjs')
 
 /**
  * @typedef {object} ClientActivity
@@ -38,9 +39,26 @@ function connectBetweenRequests(producer, admin) {
       if (activity.adminConnection === connection) activity.adminConnection = undefined
     })
     activity.adminConnection = connection
+    delayOtherMethods(admin, connection)
     return result
   })
   return admin
+}
+
+/**
+ * Makes an admin client's other async methods wait for its connection. The plain client connects
+ * synchronously, so a program may call them without awaiting `connect`.
+ *
+ * @param {any} admin
+ * @param {Promise<void>} connection
+ */
+function delayOtherMethods(admin, connection) {
+  for (const [name, method] of listMethods(admin)) {
+    const isAsync = method.constructor.name === 'AsyncFunction'
+    if (isAsync && typeof name === 'string' && name !== 'connect') {
+      interceptKeepingSpy(admin, name, (call, ...args) => connection.then(() => call(...args)))
+    }
+  }
 }
 
 /**

@@ -317,6 +317,30 @@ test('an admin client waits for the requests of every wrapper, and no new one st
   assert.deepEqual(mock.calls, ['request a', 'request c', 'connect', 'request b'])
 })
 
+testBoth(
+  'the calls after an unawaited connect of an admin client keep their order',
+  async (install) => {
+    const mock = createSlowProducer()
+    class Admin {
+      connect = async () => void mock.calls.push('connect')
+      listTopics = async () => void mock.calls.push('listTopics')
+      async disconnect() {
+        mock.calls.push('disconnect')
+      }
+      logger = () => 'logger'
+    }
+    mock.dependentAdmin = () => new Admin()
+    const producer = install(mock, 'java')
+    const sent = producer.send(oneMessage('orders'))
+    const admin = producer.dependentAdmin()
+    const pending = [admin.connect(), admin.listTopics(), admin.disconnect()]
+    assert.equal(admin.logger(), 'logger')
+    mock.answers.shift()()
+    await Promise.all([sent, ...pending])
+    assert.deepEqual(mock.calls, ['request orders', 'connect', 'listTopics', 'disconnect'])
+  },
+)
+
 testBoth("a test double's admin client keeps its spy, and its error", async (install, t) => {
   const mock = createSlowProducer()
   const admin = { connect: t.mock.fn(() => Promise.reject(TRANSPORT_ERROR)) }
