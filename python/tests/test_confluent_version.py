@@ -91,6 +91,7 @@ def test_the_advice_for_a_mocked_client_works(mock: str) -> None:
     ("attributes", "is_accepted"),
     [
         ("", True),
+        ("fake.Producer = type('FakeProducer', (), {})", True),
         ("fake.__version__, fake.libversion = '2.3.0', lambda: ('2.3.0', 0)", True),
         ("fake.__version__, fake.libversion = '4.0.0', lambda: ('4.0.0', 0)", False),
         ("fake.__version__ = '2.3.0'", False),

@@ -61,7 +61,7 @@ else:
         A tracing library may have replaced it with a subclass, which we should inherit from. Any
         other replacement, such as a test's mock, is ignored, since it would stay our base forever.
         """
-        current = getattr(confluent_kafka, original.__name__)
+        current = getattr(confluent_kafka, original.__name__, None)
         if isinstance(current, type) and issubclass(current, original):
             return current
         return original
