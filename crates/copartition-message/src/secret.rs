@@ -11,6 +11,15 @@ use std::fmt;
 pub struct Secret(String);
 
 impl Secret {
+    /// Quotes the first 60 bytes of a line or a key, and appends `...` if there are more. Bytes that
+    /// are not UTF-8 become U+FFFD.
+    pub fn from_excerpt(bytes: &[u8]) -> Self {
+        const MAX_EXCERPT_BYTES: usize = 60;
+        let text = String::from_utf8_lossy(bytes.get(..MAX_EXCERPT_BYTES).unwrap_or(bytes));
+        let ellipsis = if bytes.len() > MAX_EXCERPT_BYTES { "..." } else { "" };
+        Self(format!("{text:?}{ellipsis}"))
+    }
+
     /// Returns the secret text.
     pub fn expose(&self) -> &str {
         &self.0

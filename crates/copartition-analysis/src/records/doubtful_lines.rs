@@ -8,9 +8,7 @@ use std::collections::HashMap;
 
 use super::{KeyDoubt, Record, RecordSource};
 use crate::error::Error;
-
-/// The most bytes of a key that the error quotes.
-const MAX_QUOTED_BYTES: usize = 60;
+use crate::secret::Secret;
 
 /// Remembers the first doubtful line that no rule explains, and how to confirm its log's format.
 #[derive(Clone, Default)]
@@ -24,17 +22,14 @@ pub(crate) struct DoubtfulLines {
 struct DoubtfulLine {
     source: String,
     line: u64,
-    quoted_key: String,
+    quoted_key: Secret,
 }
 
 impl DoubtfulLines {
     /// Notes a doubtful record of the source with this name.
     pub(crate) fn add(&mut self, source: &str, record: &Record<'_>) {
         if self.first.is_none() && record.metadata.key_doubt == Some(KeyDoubt::Unexplained) {
-            let key = record.key.unwrap_or_default();
-            let start = String::from_utf8_lossy(key.get(..MAX_QUOTED_BYTES).unwrap_or(key));
-            let ellipsis = if key.len() > MAX_QUOTED_BYTES { "..." } else { "" };
-            let quoted_key = format!("{start:?}{ellipsis}");
+            let quoted_key = Secret::from_excerpt(record.key.unwrap_or_default());
             self.first =
                 Some(DoubtfulLine { source: source.into(), line: record.line, quoted_key });
         }
@@ -61,7 +56,7 @@ impl DoubtfulLines {
         let placeholder = "--line-format FORMAT";
         let flags = self.confirming_flags.get(source).map_or(placeholder, String::as_str);
         let error = Error::new(describe("the key", placeholder))
-            .with_unredacted_text(describe(&format!("the key {quoted_key}"), flags));
+            .with_unredacted_text(describe(&format!("the key {}", quoted_key.expose()), flags));
         Some(Error::at_line(source, *line, error))
     }
 }

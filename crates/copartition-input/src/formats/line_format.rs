@@ -331,7 +331,7 @@ impl LineFormatParser {
     }
 
     /// Computes a row's shape from its key. The shape is a fingerprint that the record builder
-    /// compares with the first row's. Bit 0 is set if the key seems to include another column, as
+    /// compares with the first row's. [`EXTRA_COLUMN`] is set if the key seems to include one, as
     /// `7\tuser-1` does under `%p\t%k`. Bit 1 is set if a logger has quoted the key.
     #[inline]
     fn key_shape(&self, key: &[u8]) -> u8 {
@@ -342,7 +342,10 @@ impl LineFormatParser {
         // A logger may put only some keys in quotes.
         let is_quoted = self.is_log && matches!(key, [b'"', .., b'"']);
         // kafka-console-consumer with `print.offset=true` has `Offset:7` where the key would be.
-        u8::from(includes_column || key.starts_with(b"Offset:")) | u8::from(is_quoted) << 1
+        let has_extra_column = includes_column || key.starts_with(b"Offset:");
+
+        let column_bit = if has_extra_column { EXTRA_COLUMN } else { 0 };
+        column_bit | u8::from(is_quoted) << 1
     }
 }
 

@@ -204,7 +204,5 @@ pub(super) fn inconsistent_records_message(requirement: &str) -> String {
 
 /// Quotes the start of a line for an error message. It is a [`Secret`], so `--redact` hides it.
 pub(super) fn excerpt(line: &[u8]) -> Secret {
-    const MAX_EXCERPT_BYTES: usize = 60;
-    let text = String::from_utf8_lossy(line.get(..MAX_EXCERPT_BYTES).unwrap_or(line));
-    format!("{text:?}{}", if line.len() > MAX_EXCERPT_BYTES { "..." } else { "" }).into()
+    Secret::from_excerpt(line)
 }
