@@ -19,7 +19,7 @@ use std::collections::HashMap;
 use std::io::{Cursor, Read};
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, KeyDoubt, LostKeys, RecordMetadata};
+use copartition_analysis::records::{Batch, LoggedKeyDoubt, LostKeys, RecordMetadata};
 use copartition_analysis::{Error, ErrorKind};
 use copartition_input::{ReadOptions, ReadPurpose, detect};
 
@@ -47,7 +47,7 @@ impl ReadResult {
     /// Returns the indexes of the keys that may include a message, and do not fit their partitions.
     fn unexplained_rows(&self) -> Vec<usize> {
         let is_unexplained =
-            |row: &usize| self.metadata[*row].key_doubt == Some(KeyDoubt::Unexplained);
+            |row: &usize| self.metadata[*row].logged_key_doubt == Some(LoggedKeyDoubt::Unexplained);
         (0..self.metadata.len()).filter(is_unexplained).collect()
     }
 }

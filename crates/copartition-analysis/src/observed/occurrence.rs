@@ -200,7 +200,7 @@ impl PackedPosition {
             label,
             value_bytes: None,
             tombstone: None,
-            key_doubt: None,
+            logged_key_doubt: None,
         }
     }
 }

@@ -177,7 +177,7 @@ impl ObservedTopic {
         for (row, mut record) in batch.records().enumerate() {
             self.prefetch(batch, row);
             record.metadata.label = record.metadata.label.and_then(&to_index);
-            if record.metadata.key_doubt.is_some() {
+            if record.metadata.logged_key_doubt.is_some() {
                 self.doubtful_lines.add(source, &record);
                 if self.without_doubtful.is_none() {
                     self.without_doubtful = Some(Box::new(self.map_keys(|key| key)));

@@ -86,12 +86,12 @@ pub struct RecordMetadata {
     /// The record's label, as an index into [`SourceInfo::labels`](super::SourceInfo::labels).
     pub label: Option<u32>,
     /// Why the key may include a message that follows it in a line of a log.
-    pub key_doubt: Option<KeyDoubt>,
+    pub logged_key_doubt: Option<LoggedKeyDoubt>,
 }
 
 /// Why a logged key may include a message, as in `key=user-7: timeout`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum KeyDoubt {
+pub enum LoggedKeyDoubt {
     /// The key has an unusual separator. It fits its partition, but possibly by chance.
     UnusualSeparator,
     /// The key has an unusual separator, and no rule of the other keys explains its partition.

@@ -1,12 +1,12 @@
 //! Creates the error for a log whose verdict depends on its doubtful lines.
 //!
 //! A line is *doubtful* if its key may include a message, as in `key=user-7: timeout`. A source
-//! marks such a record with a [`KeyDoubt`]. An analysis counts it like any other, and decides at the
-//! end whether the doubt matters.
+//! marks such a record with a [`LoggedKeyDoubt`]. An analysis counts it like any other, and
+//! decides at the end whether the doubt matters.
 
 use std::collections::HashMap;
 
-use super::{KeyDoubt, Record, RecordSource};
+use super::{LoggedKeyDoubt, Record, RecordSource};
 use crate::error::Error;
 use crate::secret::Secret;
 
@@ -28,7 +28,9 @@ struct DoubtfulLine {
 impl DoubtfulLines {
     /// Notes a doubtful record of the source with this name.
     pub(crate) fn add(&mut self, source: &str, record: &Record<'_>) {
-        if self.first.is_none() && record.metadata.key_doubt == Some(KeyDoubt::Unexplained) {
+        if self.first.is_none()
+            && record.metadata.logged_key_doubt == Some(LoggedKeyDoubt::Unexplained)
+        {
             let quoted_key = Secret::from_excerpt(record.key.unwrap_or_default());
             self.first =
                 Some(DoubtfulLine { source: source.into(), line: record.line, quoted_key });

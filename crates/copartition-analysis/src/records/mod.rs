@@ -32,7 +32,7 @@ mod source_info;
 mod table_key;
 mod validation;
 
-pub use batch::{Batch, KeyDoubt, Record, RecordMetadata};
+pub use batch::{Batch, LoggedKeyDoubt, Record, RecordMetadata};
 pub(crate) use batch_placements::BatchPlacements;
 pub use coverage::{Coverage, HiddenOffsets};
 pub(crate) use doubtful_lines::DoubtfulLines;

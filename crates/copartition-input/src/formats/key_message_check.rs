@@ -4,7 +4,7 @@
 //! then seems to be on the wrong partition.
 
 use copartition::{PartitionCount, Rule};
-use copartition_analysis::records::KeyDoubt;
+use copartition_analysis::records::LoggedKeyDoubt;
 use copartition_analysis::{HashedForm, RuleFit};
 use memchr::memmem;
 
@@ -87,14 +87,23 @@ impl KeyMessageCheck {
 
     /// Returns why a key may include a message, if it has an unusual separator. `shape` is that of
     /// the key's row.
-    pub(super) fn find_doubt(&self, key: &[u8], partition: u32, shape: u8) -> Option<KeyDoubt> {
+    pub(super) fn find_doubt(
+        &self,
+        key: &[u8],
+        partition: u32,
+        shape: u8,
+    ) -> Option<LoggedKeyDoubt> {
         let has_unusual_column = shape & EXTRA_COLUMN != 0 && !self.allows_extra_column;
         if !has_unusual_column && !contains_any(key, &self.separators) {
             return None;
         }
         let is_explained =
             self.rules.iter().any(|rule| rule.partition(key, self.partition_count) == partition);
-        Some(if is_explained { KeyDoubt::UnusualSeparator } else { KeyDoubt::Unexplained })
+        Some(if is_explained {
+            LoggedKeyDoubt::UnusualSeparator
+        } else {
+            LoggedKeyDoubt::Unexplained
+        })
     }
 }
 

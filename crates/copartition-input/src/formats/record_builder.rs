@@ -13,7 +13,7 @@ use copartition::key::KeyFormat;
 
 use copartition_analysis::Error;
 use copartition_analysis::records::{
-    Batch, FirstValues, KeyDoubt, KeyFidelity, LabelInterner, LabelSource, LostKeys,
+    Batch, FirstValues, KeyFidelity, LabelInterner, LabelSource, LoggedKeyDoubt, LostKeys,
     RecordMetadata, SkippedKind, SourceInfo,
 };
 
@@ -386,7 +386,14 @@ impl RecordBuilder {
         let has_labels = self.labels.label_source().is_some();
         let label = if has_labels { self.intern_label(row, timestamp) } else { None };
         let offset = offset.map(|offset| offset as i64);
-        Ok(RecordMetadata { offset, timestamp, value_bytes, tombstone, label, key_doubt: None })
+        Ok(RecordMetadata {
+            offset,
+            timestamp,
+            value_bytes,
+            tombstone,
+            label,
+            logged_key_doubt: None,
+        })
     }
 
     /// Counts a suspicious key, and returns the reason if its record must be skipped.
@@ -458,14 +465,14 @@ impl RecordBuilder {
             };
             let is_contradicted =
                 (has_other_shape || may_be_truncated) && first_records.contradicts(key, partition);
-            let key_doubt =
+            let logged_key_doubt =
                 key_message_check.and_then(|check| check.find_doubt(key, partition, row.shape));
             let checks_partitions = options.purpose == ReadPurpose::KeysAndPartitions;
             if checks_partitions {
-                metadata.key_doubt = key_doubt;
+                metadata.logged_key_doubt = logged_key_doubt;
             }
 
-            if is_contradicted || key_doubt == Some(KeyDoubt::Unexplained) {
+            if is_contradicted || logged_key_doubt == Some(LoggedKeyDoubt::Unexplained) {
                 if checks_partitions && may_be_truncated {
                     return Ok(Some(SkippedKind::CutLine));
                 }

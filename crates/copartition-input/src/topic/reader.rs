@@ -521,7 +521,7 @@ pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mu
         value_bytes: Some(message.value_bytes.unwrap_or(0) as u64),
         tombstone: Some(message.value_bytes.is_none()),
         label,
-        key_doubt: None,
+        logged_key_doubt: None,
     };
     batch.key_buffer().extend_from_slice(message.key.unwrap_or_default());
     // A topic has no lines, so the offset serves as the record's location.

@@ -489,7 +489,7 @@ impl VerifyAnalysis {
 
         self.totals.wrong_records += record.weight;
         add_record_to(&mut self.misplaced);
-        if record.metadata.key_doubt.is_some() {
+        if record.metadata.logged_key_doubt.is_some() {
             self.doubtful_records += record.weight;
             self.doubtful_lines.add(source, record);
         }
