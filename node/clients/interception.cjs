@@ -82,23 +82,28 @@ function interceptMethod(object, name, interceptor) {
 }
 
 /**
- * Intercepts a method like `interceptMethod`. If the object has its own function of that name, such
- * as a test's spy, that function's properties stay readable.
+ * Intercepts a method like `interceptMethod`, and keeps its properties readable, such as the calls
+ * that a test's spy has recorded.
  *
  * @param {Producer} object
  * @param {string} name
  * @param {Parameters<typeof interceptMethod>[2]} interceptor
  */
 function interceptKeepingSpy(object, name, interceptor) {
-  if (!Object.hasOwn(object, name) || typeof object[name] !== 'function') {
-    interceptMethod(object, name, interceptor)
-    return
-  }
-  const value = new Proxy(object[name], {
-    apply: (spy, self, args) => interceptor((...rest) => Reflect.apply(spy, self, rest), ...args),
+  // A test double may create the method when it is first read, so read it before `hasOwn`.
+  const method = object[name]
+  if (typeof method !== 'function') return
+
+  const isOwn = Object.hasOwn(object, name)
+  const value = new Proxy(method, {
+    apply(_, self, args) {
+      const original = isOwn ? method : (Object.getPrototypeOf(object)?.[name] ?? method)
+      return interceptor((...rest) => Reflect.apply(original, self, rest), ...args)
+    },
   })
+  const descriptor = isOwn ? { value } : { value, writable: true, configurable: true }
   // Unlike `Object.defineProperty`, this accepts a frozen test double.
-  Reflect.defineProperty(object, name, { value })
+  Reflect.defineProperty(object, name, descriptor)
 }
 
 /**
