@@ -6,6 +6,9 @@
 //
 // Such a request holds the lock of the producer's internal client, and the admin client copies that
 // lock when it connects. A copy of a held lock is never released, so the admin client would hang.
+//
+// A `disconnect` waits for the request too, and then takes the lock and frees the connection. An
+// admin client that connected at that moment would hang or crash, so it waits for the `disconnect`.
 
 const { interceptKeepingSpy } = require('./interception.cjs')
 const { listMethods } = require('./producer_wrapper.cjs')
@@ -13,8 +16,9 @@ const { listMethods } = require('./producer_wrapper.cjs')
 /**
  * @typedef {object} ClientActivity
  * @property {Set<Promise<unknown>>} requests The running requests.
+ * @property {Set<Promise<unknown>>} disconnects The unfinished calls of `disconnect`.
  * @property {Promise<void> | undefined} [adminConnection] Resolves when the admin clients that wait
- *   for those requests have connected.
+ *   for those requests have connected, or have yielded to a `disconnect`.
  */
 
 /** @type {WeakMap<object, ClientActivity>} Several wrappers can share one internal client. */
@@ -31,14 +35,23 @@ function connectBetweenRequests(producer, admin) {
   if (!admin) return admin
 
   interceptKeepingSpy(admin, 'connect', (connect, ...args) => {
-    const activity = activities.get(producer._getInternalClient?.())
-    if (!activity?.requests.size) return connect(...args)
+    const client = producer._getInternalClient?.()
+    const activity = activities.get(client)
+    if (!activity) return connect(...args)
+    if (activity.requests.size === 0 && !client._isDisconnecting) return connect(...args)
 
-    const result = Promise.allSettled(activity.requests).then(() => connect(...args))
-    const connection = Promise.allSettled([result]).then(() => {
-      if (activity.adminConnection === connection) activity.adminConnection = undefined
+    const requests = Promise.allSettled(activity.requests)
+    const result = requests
+      .then(() => waitForDisconnect(client, activity))
+      .then(() => connect(...args))
+    const connection = Promise.allSettled([result])
+
+    // The producer's calls wait for this promise, so it must not wait for a `disconnect` in turn.
+    const adminConnection = requests.then(async () => {
+      if (activity.disconnects.size === 0) await connection
+      if (activity.adminConnection === adminConnection) activity.adminConnection = undefined
     })
-    activity.adminConnection = connection
+    activity.adminConnection = adminConnection
     delayOtherMethods(admin, connection)
     return result
   })
@@ -46,11 +59,23 @@ function connectBetweenRequests(producer, admin) {
 }
 
 /**
+ * Resolves when an internal client has disconnected, or at once if it is not disconnecting.
+ *
+ * @param {any} client
+ * @param {ClientActivity} activity
+ */
+async function waitForDisconnect(client, activity) {
+  await Promise.allSettled(activity.disconnects)
+  // `partitioned` does not see a `disconnect` that is called on the unwrapped producer.
+  if (client._isDisconnecting) await new Promise((resolve) => client.once('disconnected', resolve))
+}
+
+/**
  * Makes an admin client's other async methods wait for its connection. The plain client connects
  * synchronously, so a program may call them without awaiting `connect`.
  *
  * @param {any} admin
- * @param {Promise<void>} connection
+ * @param {Promise<unknown>} connection
  */
 function delayOtherMethods(admin, connection) {
   for (const [name, method] of listMethods(admin)) {
@@ -62,8 +87,8 @@ function delayOtherMethods(admin, connection) {
 }
 
 /**
- * Returns a promise that resolves when the waiting admin clients of an internal client have
- * connected, or undefined if none is waiting. Await it before a call that takes the client's lock.
+ * Returns the `adminConnection` of an internal client, or undefined if no admin client is waiting.
+ * Await it before a call that takes the client's lock.
  *
  * @param {object} client
  */
@@ -79,18 +104,29 @@ const pendingAdminConnection = (client) => activities.get(client)?.adminConnecti
 async function runRequest(client, sendRequest) {
   while (pendingAdminConnection(client)) await pendingAdminConnection(client)
 
-  const request = sendRequest()
-  // A producer has no internal client before it connects, and the request then fails.
-  if (!client) return request
+  return trackCall(client, 'requests', sendRequest())
+}
 
-  const activity = activities.get(client) ?? { requests: new Set() }
+/**
+ * Awaits a call of an internal client, so that admin clients can wait for it, and returns its result.
+ *
+ * @template T
+ * @param {object} client
+ * @param {'requests' | 'disconnects'} kind
+ * @param {Promise<T>} call
+ */
+async function trackCall(client, kind, call) {
+  // A producer has no internal client before it connects.
+  if (!client) return call
+
+  const activity = activities.get(client) ?? { requests: new Set(), disconnects: new Set() }
   activities.set(client, activity)
-  activity.requests.add(request)
+  activity[kind].add(call)
   try {
-    return await request
+    return await call
   } finally {
-    activity.requests.delete(request)
+    activity[kind].delete(call)
   }
 }
 
-module.exports = { connectBetweenRequests, pendingAdminConnection, runRequest }
+module.exports = { connectBetweenRequests, pendingAdminConnection, runRequest, trackCall }

@@ -288,20 +288,117 @@ testBoth(
   },
 )
 
-testBoth('a flush does not overtake a waiting admin client', async (install) => {
-  const mock = createSlowProducer()
+/** Sends a record with a slow producer, and resolves to its drop-in while a refresh is running. */
+async function startRefresh(install, mock) {
   const producer = install(mock, 'java', { refreshInterval: 1 })
   const sent = producer.send(oneMessage('orders'))
+  await until(() => mock.answers.length > 0)
   mock.answers.shift()()
   await sent
   await until(() => mock.answers.length > 0)
+  mock.calls.length = 0
+  return producer
+}
 
+testBoth('a flush does not overtake a waiting admin client', async (install) => {
+  const mock = createSlowProducer()
+  const producer = await startRefresh(install, mock)
   const pending = [producer.dependentAdmin().connect(), producer.flush()]
   await new Promise(setImmediate)
   mock.answers.shift()()
   await Promise.all(pending)
-  assert.deepEqual(mock.calls.slice(2, 4), ['connect', 'flush'])
+  assert.deepEqual(mock.calls.slice(0, 2), ['connect', 'flush'])
 })
+
+/**
+ * Gives a producer the two phases of the real `disconnect`: it flushes, and then takes the lock.
+ * Returns a function that ends the current phase.
+ */
+function slowDownDisconnect(mock) {
+  const client = mock._getInternalClient()
+  const phases = []
+  const waitForTest = () => new Promise((resolve) => phases.push(resolve))
+  client.disconnect = async (timeout, done) => {
+    await promisify(client.flush).call(client, timeout)
+    await waitForTest()
+    client._isDisconnecting = true
+    await waitForTest()
+    client._isDisconnecting = false
+    mock.calls.push('disconnected')
+    client.emit('disconnected')
+    done()
+  }
+  return async () => {
+    await until(() => phases.length > 0)
+    phases.shift()()
+  }
+}
+
+for (const steps of [
+  ['disconnect', 'endFlush', 'connect', 'answer'],
+  ['disconnect', 'connect', 'endFlush', 'answer'],
+  ['disconnect', 'connect', 'answer', 'endFlush'],
+  ['disconnect', 'answer', 'endFlush', 'connect'],
+  ['connect', 'disconnect', 'answer', 'endFlush'],
+  ['connect', 'commit', 'disconnect', 'answer', 'endFlush'],
+]) {
+  testBoth(
+    `an admin client connects after the disconnect: ${steps.join(', ')}`,
+    async (install) => {
+      const mock = createSlowProducer()
+      const endPhase = slowDownDisconnect(mock)
+      const producer = await startRefresh(install, mock)
+      const pending = []
+      const actions = {
+        connect: () => pending.push(producer.dependentAdmin().connect()),
+        commit: () => pending.push(producer.commit()),
+        disconnect: () => pending.push(producer.disconnect()),
+        answer: () => mock.answers.shift()(),
+        endFlush: endPhase,
+      }
+      for (const step of steps) {
+        await actions[step]()
+        await new Promise(setImmediate)
+      }
+
+      await endPhase()
+      await Promise.all(pending)
+      const commits = steps.filter((step) => step === 'commit')
+      assert.deepEqual(mock.calls, [...commits, 'flush', 'disconnected', 'connect'])
+    },
+  )
+}
+
+test('an admin client also waits for a disconnect that bypasses the wrapper', async () => {
+  const mock = createSlowProducer()
+  const endPhase = slowDownDisconnect(mock)
+  const producer = await startRefresh(partitioned, mock)
+  const pending = [producer.dependentAdmin().connect(), mock.disconnect()]
+  await endPhase()
+  mock.answers.shift()(new Error('Client is disconnected'))
+  await new Promise(setImmediate)
+  await endPhase()
+  await Promise.all(pending)
+  assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
+})
+
+testBoth(
+  'an admin client does not block a disconnect that awaits a serializer',
+  async (install) => {
+    const mock = createSlowProducer()
+    mock.serialize = async (key) => key
+    const endPhase = slowDownDisconnect(mock)
+    const producer = await startRefresh(install, mock)
+    const disconnected = producer.disconnect()
+    await new Promise(setImmediate)
+    const connected = producer.dependentAdmin().connect()
+    mock.answers.shift()()
+    await endPhase()
+    await endPhase()
+    await Promise.all([disconnected, connected])
+    assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
+  },
+)
 
 test('an admin client waits for the requests of every wrapper, and no new one starts', async () => {
   const mock = createSlowProducer()
@@ -351,6 +448,35 @@ testBoth("a test double's admin client keeps its spy, and its error", async (ins
   mock.answers.shift()()
   await Promise.all([sent, failed, producer.flush()])
   assert.equal(admin.connect.mock.callCount(), 1)
+})
+
+testBoth("an admin client's spy stays readable if it is not an own property", (install, t) => {
+  class Admin {
+    async connect() {}
+  }
+  t.mock.method(Admin.prototype, 'connect')
+  const onDemand = new Proxy({}, { get: (target, name) => (target[name] ??= t.mock.fn()) })
+  const spy = t.mock.fn()
+  const neverStored = new Proxy({}, { get: (target, name) => target[name] ?? spy })
+
+  for (const admin of [new Admin(), onDemand, neverStored]) {
+    const mock = new MockProducer()
+    mock.dependentAdmin = () => admin
+    install(mock, 'java').dependentAdmin().connect()
+    assert.equal(admin.connect.mock.callCount(), 1)
+  }
+})
+
+testBoth("a tracer can still patch an admin client's class", (install, t) => {
+  class Admin {
+    async connect() {}
+  }
+  const mock = new MockProducer()
+  mock.dependentAdmin = () => new Admin()
+  const admin = install(mock, 'java').dependentAdmin()
+  const traced = t.mock.method(Admin.prototype, 'connect')
+  admin.connect()
+  assert.equal(traced.mock.callCount(), 1)
 })
 
 test('the first records use the counts from connect, until librdkafka would drop them', async (t) => {

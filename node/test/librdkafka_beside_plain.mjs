@@ -235,6 +235,38 @@ for (const [client, functionName] of COMBINATIONS) {
       await producer.disconnect()
     })
   }
+
+  for (const first of rdkafka.KafkaJS ? ['disconnect', 'connect'] : []) {
+    test(`${functionName}: an admin client that meets a refresh and a disconnect fails like a later one; first: ${first}`, async () => {
+      const config = { 'test.mock.num.brokers': 1, 'test.mock.broker.rtt': 200, log_level: 0 }
+      const plainProducer = new rdkafka.KafkaJS.Kafka().producer(config)
+      await plainProducer.connect()
+      await plainProducer.disconnect()
+      const connectAdmin = (producer) => producer.dependentAdmin().connect()
+      const expected = await connectAdmin(plainProducer).catch((error) => error)
+
+      const unwrapped = new rdkafka.KafkaJS.Kafka().producer(config)
+      const producer = installKafkaJS(unwrapped, 'java', { refreshInterval: 1 })
+      await producer.connect()
+      await producer.send({ topic, messages: [{ key: 'user-3', value }] })
+      await nextRequest(unwrapped._getInternalClient())
+
+      const steps = [
+        () => producer.disconnect(),
+        () => assert.rejects(connectAdmin(producer), { message: expected.message }),
+      ]
+      if (first === 'connect') steps.reverse()
+      await Promise.all(steps.map((step) => step()))
+    })
+  }
+}
+
+/** Resolves just after a client has started its next request for metadata. */
+function nextRequest(client) {
+  const getMetadata = client.getMetadata.bind(client)
+  return new Promise((resolve) => {
+    client.getMetadata = (...args) => resolve(getMetadata(...args))
+  })
 }
 
 /** Stops polling first, because the clients can crash if they poll while they disconnect. */
