@@ -102,6 +102,21 @@ def test_a_fake_client_is_refused_only_for_its_version(attributes: str, is_accep
     assert (result.returncode == 0, HINT not in result.stderr) == (is_accepted, is_accepted)
 
 
+@pytest.mark.parametrize(("bases", "is_accepted"), [("(Base,)", True), ("Stub()", False)])
+def test_a_mock_that_can_be_a_base_class_is_accepted(bases: str, is_accepted: bool) -> None:
+    """Sphinx's `autodoc_mock_imports` replaces classes with objects of the first kind."""
+    result = run_script(
+        FAKE_CLIENT,
+        "class Stub:",
+        "    __name__ = 'Stub'",
+        f"    def __mro_entries__(self, _): return {bases}",
+        "class Base: pass",
+        "fake.Producer = fake.SerializingProducer = Stub()",
+        "import copartition.confluent",
+    )
+    assert (result.returncode == 0, "is not a class" not in result.stderr) == (is_accepted,) * 2
+
+
 def test_the_extra_excludes_the_rewrite() -> None:
     requirements = requires("copartition") or []
     [requirement] = [line for line in requirements if line.startswith("confluent-kafka")]

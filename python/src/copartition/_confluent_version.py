@@ -1,7 +1,7 @@
 """Rejects the versions of confluent-kafka that are not built on librdkafka, and mocks of it."""
 
 from importlib.machinery import ModuleSpec
-from types import ModuleType
+from types import ModuleType, resolve_bases
 
 # The argument for `pip install` that selects a supported version, quoted for a shell.
 REQUIREMENT = '"confluent-kafka<3"'
@@ -40,11 +40,14 @@ def require_base_classes(confluent_kafka: ModuleType) -> None:
 
 
 def _has_producer_classes() -> bool:
-    """Returns whether the modules of confluent-kafka that define its producers have classes."""
+    """Returns whether the modules of confluent-kafka that define its producers have base classes.
+
+    Sphinx's mocks qualify: they are not classes, but name one through `__mro_entries__`.
+    """
     try:
         from confluent_kafka import cimpl, serializing_producer
 
-        producers: list[object] = [cimpl.Producer, serializing_producer.SerializingProducer]
-    except (ImportError, AttributeError):
+        bases = resolve_bases((cimpl.Producer, serializing_producer.SerializingProducer))
+    except (ImportError, AttributeError, TypeError):
         return False
-    return all(isinstance(producer, type) for producer in producers)
+    return all(isinstance(base, type) for base in bases)
