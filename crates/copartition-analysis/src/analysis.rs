@@ -24,7 +24,7 @@ pub trait Analysis {
     ///
     /// # Errors
     ///
-    /// Fails if an option does not fit the records, such as a field that no event has, or if a
-    /// log's only misplaced keys may include a message.
+    /// Fails if an option does not fit the records, such as a field that no event has, or if the
+    /// result depends on keys of a log that may include a message.
     fn finish(self) -> Result<Self::Output, Error>;
 }

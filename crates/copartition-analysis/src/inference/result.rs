@@ -125,6 +125,13 @@ impl Inference {
         self.components.iter().filter_map(Part::rule).find(|rule| rule.key_part().is_some())
     }
 
+    /// Returns the rules that hash only a part of the key, and that a report may name: those of the
+    /// components, and the one that may explain the other records.
+    pub(crate) fn suggested_key_part_rules(&self) -> impl Iterator<Item = &'static Rule> {
+        let rules = self.components.iter().filter_map(Part::rule);
+        rules.filter(|rule| rule.key_part().is_some()).chain(self.possible_key_part_rule)
+    }
+
     /// Returns the custom formula that explains all keys, if no client's partitioner does.
     pub(crate) fn sole_custom_formula(&self) -> Option<&ByHand> {
         if self.verdict == Verdict::ByHand { self.custom_formula.as_ref() } else { None }

@@ -179,11 +179,6 @@ impl ObservedTopic {
             record.metadata.label = record.metadata.label.and_then(&to_index);
             if record.metadata.logged_key_doubt.is_some() {
                 self.doubtful_lines.add(source, &record);
-                if self.without_doubtful.is_none() {
-                    self.without_doubtful = Some(Box::new(self.map_keys(|key| key)));
-                }
-            } else if let Some(topic) = &mut self.without_doubtful {
-                topic.add_record(&record).map_err(LineError::at_line(record.line))?;
             }
             self.add_record(&record).map_err(LineError::at_line(record.line))?;
         }
@@ -253,9 +248,22 @@ impl ObservedTopic {
         }
         checked_add_records(self.record_count, record.weight).map_err(Error::new)?;
         if record.weight > 0 {
-            self.add_key(record.key, partition, record.weight, record.metadata);
+            self.add_valid_record(record, partition);
         }
         Ok(())
+    }
+
+    /// Adds a record like [`Self::add_key`], and keeps [`Self::without_doubtful`] up to date.
+    #[inline]
+    pub(crate) fn add_valid_record(&mut self, record: &Record<'_>, partition: u32) {
+        if record.metadata.logged_key_doubt.is_some() {
+            if self.without_doubtful.is_none() {
+                self.without_doubtful = Some(Box::new(self.map_keys(|key| key)));
+            }
+        } else if let Some(topic) = &mut self.without_doubtful {
+            topic.add_key(record.key, partition, record.weight, record.metadata);
+        }
+        self.add_key(record.key, partition, record.weight, record.metadata);
     }
 
     /// Adds a number of `records` that have the same key and metadata. `None` is the null key, and

@@ -10,10 +10,12 @@ use super::{LoggedKeyDoubt, Record, RecordSource};
 use crate::error::Error;
 use crate::secret::Secret;
 
-/// Remembers the first doubtful line that no rule explains, and how to confirm its log's format.
+/// Counts the doubtful lines that no rule explains. It remembers the first one, and how to confirm
+/// its log's format.
 #[derive(Clone, Default)]
 pub(crate) struct DoubtfulLines {
     first: Option<DoubtfulLine>,
+    count: u64,
     /// The flags that confirm a source's guessed format, by the name of the source.
     confirming_flags: HashMap<String, String>,
 }
@@ -28,13 +30,20 @@ struct DoubtfulLine {
 impl DoubtfulLines {
     /// Notes a doubtful record of the source with this name.
     pub(crate) fn add(&mut self, source: &str, record: &Record<'_>) {
-        if self.first.is_none()
-            && record.metadata.logged_key_doubt == Some(LoggedKeyDoubt::Unexplained)
-        {
+        if record.metadata.logged_key_doubt != Some(LoggedKeyDoubt::Unexplained) {
+            return;
+        }
+        self.count += 1;
+        if self.first.is_none() {
             let quoted_key = Secret::from_excerpt(record.key.unwrap_or_default());
             self.first =
                 Some(DoubtfulLine { source: source.into(), line: record.line, quoted_key });
         }
+    }
+
+    /// Returns whether every doubtful line so far fits its partition.
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.first.is_none()
     }
 
     /// Notes the flags that confirm the format of a source, if it was guessed.
@@ -47,10 +56,14 @@ impl DoubtfulLines {
     /// Returns the error that names the first unexplained line, if there is one.
     pub(crate) fn to_error(&self) -> Option<Error> {
         let DoubtfulLine { source, line, quoted_key } = self.first.as_ref()?;
+        let lines = match self.count {
+            1 => "this line, the only one in doubt".into(),
+            count => format!("all such lines ({count} are in doubt)"),
+        };
         let describe = |key: &str, flags: &str| {
             format!(
                 "{key} does not fit its partition, and may include a message. If it does, remove \
-                 that line. If this key is correct, add: {flags}"
+                 {lines}. If this key is correct, add: {flags}"
             )
         };
 

@@ -64,12 +64,12 @@ fn a_fault_stands_if_a_key_without_a_space_is_misplaced_too() {
 #[test]
 fn an_error_line_in_a_healthy_log_is_named_wherever_it_is() {
     for layout in LAYOUTS {
-        for (input, location) in [
-            (log(layout, &[ERROR_LINE], &[]), "stdin:1: "),
-            (log(layout, &[], &[RIGHT_CITY, ERROR_LINE, ERROR_LINE]), "stdin:42: "),
+        for (input, location, count) in [
+            (log(layout, &[ERROR_LINE], &[]), "stdin:1: ", "the only one in doubt"),
+            (log(layout, &[], &[RIGHT_CITY, ERROR_LINE, ERROR_LINE]), "stdin:42: ", "(2 are in"),
         ] {
             for command in COMMANDS {
-                let phrases = [location, "\"user-7: timeout\"", "may include a message"];
+                let phrases = [location, "\"user-7: timeout\"", "may include a message", count];
                 assert_result(&run(command, &[], &input), 2, &phrases);
             }
         }
@@ -128,9 +128,87 @@ fn identify_names_no_part_of_the_key_that_only_doubtful_lines_show() {
     let ambiguous = orders(layout) + &with_suffix(": timeout");
     assert_result(&run("identify", &[], &ambiguous), 2, &["may include a message"]);
     assert_result(&run("split-keys", &[], &ambiguous), 0, &[]);
+    assert_result(&run("compare ORDERS", &[], &ambiguous), 0, &[]);
+    for command in ["compare examples/data/payments.ndjson", "plan --to 24"] {
+        assert_result(&run(command, &[], &ambiguous), 2, &["stdin:41: "]);
+    }
 
     let by_tenant = ambiguous + &with_suffix(":admin");
     assert_result(&run("identify", &[], &by_tenant), 0, &["matches 'java+before=:'"]);
+}
+
+/// The commands that name the partitioner of a topic with split keys.
+const NAMING_COMMANDS: [&str; 6] = [
+    "verify",
+    "verify --max-mismatch 100%",
+    "identify",
+    "split-keys",
+    "compare ORDERS",
+    "plan --to 24",
+];
+
+/// Returns the log of a faulty topic, in which each key is also logged with each of `suffixes`.
+fn faulty_log(layout: &str, suffixes: &[&str]) -> String {
+    let more_lines = suffixes.iter().map(|suffix| orders(&format!("{layout}{suffix}")));
+    log(layout, &[], &[MISPLACED_USER]) + &more_lines.collect::<String>()
+}
+
+#[test]
+fn error_lines_in_a_faulty_log_invent_no_partitioner() {
+    // `--line-format` applies to all inputs, so `compare` then needs a second log.
+    let other_log = scratch_dir("invented_partitioner").join("orders.log");
+    for layout in LAYOUTS {
+        std::fs::write(&other_log, orders(layout)).unwrap();
+        let input = faulty_log(layout, &["", "", ": timeout"]);
+        for command in NAMING_COMMANDS {
+            let output = run(command, &[], &input);
+            assert_result(&output, 2, &["stdin:122: ", "all such lines (37 are in doubt)"]);
+
+            // Both remedies of the error lead to a result.
+            let error = String::from_utf8(output.stderr).unwrap();
+            let (_, quoted_format) = error.rsplit_once("add: --line-format ").unwrap();
+            let mut flags = vec!["--line-format", quoted_format.trim().trim_matches('\'')];
+            if command == "compare ORDERS" {
+                flags.push(other_log.to_str().unwrap());
+            }
+            let confirmed = run(command.trim_end_matches(" ORDERS"), &flags, &input);
+            let confirmed = transcript::format(&confirmed);
+            assert!(confirmed.contains("+before=:"), "{command}: {confirmed}");
+
+            let cleaned = run(command, &[], &faulty_log(layout, &["", ""]));
+            assert!(matches!(cleaned.status.code(), Some(0 | 1)), "{command}");
+            assert!(!transcript::format(&cleaned).contains("+before"), "{command}");
+        }
+    }
+}
+
+#[test]
+fn a_part_of_the_key_is_named_if_other_lines_show_it() {
+    let input = faulty_log(LAYOUTS[0], &["", "", "", "", ": timeout", ":admin"]);
+    for command in NAMING_COMMANDS {
+        let output = run(command, &[], &input);
+        assert!(matches!(output.status.code(), Some(0 | 1)), "{command}");
+        assert!(transcript::format(&output).contains("+before=:"), "{command}");
+    }
+}
+
+#[test]
+fn a_partitioner_that_the_user_names_needs_no_other_lines() {
+    let mut input = faulty_log(LAYOUTS[0], &["", "", ": timeout"]);
+    input += "INFO Received: partition=1, key=Hong Kong\n";
+    assert_result(&run("verify", &["-P", "java+before=:"], &input), 1, &["2 of 162 records"]);
+    for partitioner in ["java", "java+before=:"] {
+        assert_result(&run("plan --to 24", &["-P", partitioner], &input), 0, &["keys move"]);
+    }
+}
+
+#[test]
+fn plan_checks_the_other_lines_even_if_the_keys_exceed_their_memory() {
+    let flags = ["--key-memory", "1KiB"];
+    let ambiguous = faulty_log(LAYOUTS[0], &["", "", ": timeout"]);
+    assert_result(&run("plan --to 24", &flags, &ambiguous), 2, &["stdin:122: "]);
+    let by_tenant = faulty_log(LAYOUTS[0], &["", "", "", "", ":admin", ": timeout"]);
+    assert_result(&run("plan --to 24", &flags, &by_tenant), 0, &["java+before=:"]);
 }
 
 #[test]

@@ -465,14 +465,11 @@ impl RecordBuilder {
             };
             let is_contradicted =
                 (has_other_shape || may_be_truncated) && first_records.contradicts(key, partition);
-            let logged_key_doubt =
+            metadata.logged_key_doubt =
                 key_message_check.and_then(|check| check.find_doubt(key, partition, row.shape));
             let checks_partitions = options.purpose == ReadPurpose::KeysAndPartitions;
-            if checks_partitions {
-                metadata.logged_key_doubt = logged_key_doubt;
-            }
 
-            if is_contradicted || logged_key_doubt == Some(LoggedKeyDoubt::Unexplained) {
+            if is_contradicted || metadata.logged_key_doubt == Some(LoggedKeyDoubt::Unexplained) {
                 if checks_partitions && may_be_truncated {
                     return Ok(Some(SkippedKind::CutLine));
                 }

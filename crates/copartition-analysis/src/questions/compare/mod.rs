@@ -31,7 +31,7 @@ use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
-use crate::questions::doubtful_lines::check_doubtful_lines;
+use crate::questions::doubtful_lines::{check_doubtful_lines, check_inferred_rules};
 use crate::questions::identify::Identified;
 use crate::records::RecordSource;
 use crate::report::KeyOrigin;
@@ -63,8 +63,8 @@ impl CompareOptions {
     ///
     /// # Errors
     ///
-    /// Returns an error if there are fewer than two topics, or if a log's only misplaced keys may
-    /// include a message.
+    /// Returns an error if there are fewer than two topics, or if the result depends on keys of a
+    /// log that may include a message.
     pub fn run(&self, topics: &[TopicToCompare]) -> Result<Compared, Error> {
         let count = topics.len();
         if count < 2 {
@@ -75,7 +75,15 @@ impl CompareOptions {
         for topic in topics {
             check_doubtful_lines(&topic.observed, CheckCommand::Compare)?;
         }
-        Ok(compare(topics, &self.key_display, self.top.unwrap_or(defaults::TOP)))
+
+        let compared = compare(topics, &self.key_display, self.top.unwrap_or(defaults::TOP));
+        for (topic, result) in topics.iter().zip(&compared.topics) {
+            // A pass rests on the shared keys. Without remarks, it gives no advice on partitioners.
+            if compared.passed != Some(true) || !result.remarks.is_empty() {
+                check_inferred_rules(&topic.observed)?;
+            }
+        }
+        Ok(compared)
     }
 }
 

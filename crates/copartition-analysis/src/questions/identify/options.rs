@@ -10,7 +10,7 @@ use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
 use crate::limits::IDENTIFY_KEY_MEMORY;
 use crate::observed::ObservedTopic;
-use crate::questions::doubtful_lines::check_doubtful_lines;
+use crate::questions::doubtful_lines::{check_doubtful_lines, check_inferred_rules};
 use crate::records::{Coverage, RecordSource};
 
 /// The options of `identify`, which finds the partitioners that wrote a topic.
@@ -85,6 +85,7 @@ impl Analysis for IdentifyAnalysis {
 
     fn finish(mut self) -> Result<Identified, Error> {
         check_doubtful_lines(&self.observed, CheckCommand::Identify)?;
+        check_inferred_rules(&self.observed)?;
         if self.redact_labels {
             self.observed.redact_labels();
         }

@@ -111,6 +111,7 @@ impl Analysis for PlanAnalysis {
         if let Some(sides) = self.counter.inferred_sides {
             self.counter.infer_current_partitioner(sides == InferredSides::Both);
         }
+        self.counter.check_doubtful_lines()?;
         self.counter.check_keys_are_hashed_input()?;
         Ok(self.counter.to_plan(&self.options.key_display))
     }

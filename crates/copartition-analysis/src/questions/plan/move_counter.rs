@@ -23,9 +23,10 @@ use crate::key::{
 };
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
+use crate::questions::doubtful_lines::check_named_rules;
 use crate::records::{
-    Batch, HeapBytes, KeyTable, Record, RecordMetadata, RecordSource, checked_add_records,
-    partition_range_error,
+    Batch, DoubtfulLines, HeapBytes, KeyTable, Record, RecordMetadata, RecordSource,
+    checked_add_records, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the keys from which the current partitioner is inferred.
@@ -78,6 +79,10 @@ pub struct MoveCounter {
     inference: Option<Inference>,
     /// Present once `keys` has become a sample.
     overflow: Option<Box<Overflow>>,
+    /// The lines of a log whose keys may include a message, if the partitioner will be inferred.
+    doubtful_lines: DoubtfulLines,
+    /// The records with a known partition, except for those lines. It starts at the first of them.
+    without_doubtful: Option<Box<ObservedTopic>>,
 }
 
 /// The sides of a change for which the user named no partitioner.
@@ -176,6 +181,8 @@ impl MoveCounter {
             inferred_sides: None,
             inference: None,
             overflow: None,
+            doubtful_lines: DoubtfulLines::default(),
+            without_doubtful: None,
         }
     }
 
@@ -201,11 +208,27 @@ impl MoveCounter {
                             .map_err(|error| error.with_context(&source.location(record.line)))?;
                     }
                 }
+                if record.metadata.logged_key_doubt.is_some() && self.inferred_sides.is_some() {
+                    self.note_doubtful_line(source.name(), &record);
+                }
                 self.add_record(&record)
                     .map_err(|message| Error::in_source(&source.location(record.line), message))?;
             }
         }
+        self.doubtful_lines.read_confirming_flags(source);
         Ok(())
+    }
+
+    /// Notes a record whose key may include a message. Call this before the record is counted.
+    #[cold]
+    fn note_doubtful_line(&mut self, source: &str, record: &Record<'_>) {
+        self.doubtful_lines.add(source, record);
+        if self.without_doubtful.is_none() {
+            self.without_doubtful = Some(Box::new(match &self.overflow {
+                Some(overflow) => overflow.observed.clone(),
+                None => self.to_observed_topic(),
+            }));
+        }
     }
 
     /// Validates and counts one record. Returns a message if its partition or weight is too large.
@@ -217,6 +240,13 @@ impl MoveCounter {
         }
         checked_add_records(self.record_count, record.weight)?;
         self.count_records(record.key, record.partition, record.weight);
+
+        if let Some(topic) = &mut self.without_doubtful
+            && let Some(partition) = record.partition
+            && record.metadata.logged_key_doubt.is_none()
+        {
+            topic.add_key(record.key, partition, record.weight, RecordMetadata::default());
+        }
         Ok(())
     }
 
@@ -391,6 +421,13 @@ impl MoveCounter {
             }
         }
         observed
+    }
+
+    /// Fails if only the lines of a log whose keys may include a message show the partitioner that
+    /// was inferred.
+    pub(super) fn check_doubtful_lines(&self) -> Result<(), Error> {
+        let Some(other_lines) = &self.without_doubtful else { return Ok(()) };
+        check_named_rules(self.from.partitioner().rule(), &self.doubtful_lines, other_lines)
     }
 
     /// Fails with "cannot tell" if the partitioner before the change hashes something other than

@@ -22,7 +22,7 @@ use crate::inference::{Inference, infer, new_checked_topic};
 use crate::key::{KeyDisplay, ShownKey};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::{KeyOccurrence, ObservedTopic};
-use crate::questions::doubtful_lines::check_doubtful_lines;
+use crate::questions::doubtful_lines::{check_doubtful_lines, check_inferred_rules};
 use crate::records::RecordSource;
 
 /// The options of `split-keys`, which finds the keys that are on more than one partition.
@@ -67,6 +67,10 @@ impl Analysis for SplitKeysAnalysis {
         let Self { options, observed } = self;
         check_doubtful_lines(&observed, CheckCommand::SplitKeys)?;
         let mut whole = find_split_keys(&observed, &options.key_display);
+        // The report names partitioners only as the causes of a fault.
+        if whole.totals.passed == Some(false) {
+            check_inferred_rules(&observed)?;
+        }
         if options.max_keys.is_none_or(|max_keys| whole.totals.keys <= max_keys) {
             return Ok(whole);
         }

@@ -13,8 +13,9 @@ use crate::arguments::now_millis;
 use crate::defaults;
 use crate::error::Error;
 use crate::health::{CheckCommand, FindingKind, Health, KeyBytesDoubt};
-use crate::inference::{Inference, Part, Verdict, infer};
+use crate::inference::{Inference, Part, Verdict};
 use crate::key::{HashedForm, missing_input_error};
+use crate::questions::doubtful_lines::check_named_rules;
 use crate::questions::identify::{
     Identification, describe_wrong_keyless_records, describe_wrong_records,
 };
@@ -33,21 +34,38 @@ struct Repair {
 }
 
 impl VerifyAnalysis {
-    /// Fails if the check would pass without the wrong records whose keys may include a message.
-    pub(super) fn check_doubtful_lines(&self) -> Result<(), Error> {
+    /// Fails if the wrong records whose keys may include a message decide the verdict, or the
+    /// partitioner that the report names.
+    pub(super) fn check_doubtful_lines(
+        &self,
+        diagnosis: Option<&Diagnosis>,
+        misplaced_inference: Option<&Inference>,
+    ) -> Result<(), Error> {
         let Some(error) = self.doubtful_lines.to_error() else { return Ok(()) };
+
         let limit = self.options.max_mismatch.unwrap_or_default();
         let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
         let certainly_wrong = wrong.saturating_sub(self.doubtful_records);
-        if limit.allows(wrong, checked) || !limit.allows(certainly_wrong, checked) {
-            return Ok(());
+        if !limit.allows(wrong, checked) && limit.allows(certainly_wrong, checked) {
+            return Err(error);
         }
-        Err(error)
+
+        // The rule that the user has named needs no support from the records.
+        let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
+        let topic_inference = diagnosis.map(|diagnosis| &diagnosis.inference);
+        let named_rules = (topic_inference.into_iter().chain(misplaced_inference))
+            .flat_map(Inference::suggested_key_part_rules)
+            .filter(|rule| Some(rule.name()) != expected_rule);
+        check_named_rules(named_rules, &self.doubtful_lines, &self.sample.without_doubtful())
     }
 
     /// Builds the result. `diagnosis` is `None` unless there are wrong records, or the history has
-    /// several partition counts.
-    pub(super) fn conclude(mut self, diagnosis: Option<Diagnosis>) -> Verified {
+    /// several partition counts. `misplaced_inference` is `None` if no record is wrong.
+    pub(super) fn conclude(
+        mut self,
+        diagnosis: Option<Diagnosis>,
+        misplaced_inference: Option<Inference>,
+    ) -> Verified {
         let diagnosis = diagnosis.as_ref();
         if let Some(keys) = &self.keys {
             // The digests carry no value, and all of them count.
@@ -67,7 +85,6 @@ impl VerifyAnalysis {
         let inconclusive_reason = self.decide(&mut health, allowed_stale);
 
         let misplaced = &self.misplaced;
-        let misplaced_inference = (misplaced.record_count() > 0).then(|| infer(misplaced));
         let repair = match diagnosis {
             Some(diagnosis) => self.plan_repair(diagnosis, misplaced_inference.as_ref()),
             None => Repair::default(),

@@ -38,7 +38,7 @@ use crate::arguments::{MismatchLimit, PartitionCountPeriod, epoch_to_millis};
 use crate::defaults;
 use crate::error::Error;
 use crate::forms::HashedFormVotes;
-use crate::inference::{Verdict, new_checked_topic};
+use crate::inference::{Verdict, infer, new_checked_topic};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, RuleInput, ShownKey, assigned_partition,
 };
@@ -465,12 +465,10 @@ impl VerifyAnalysis {
         {
             keys.insert(key);
         }
-        let add_record_to = |topic: &mut ObservedTopic| {
-            if partition < topic.partition_count().get() {
-                topic.add_key(record.key, partition, record.weight, record.metadata);
-            }
-        };
-        add_record_to(&mut self.sample);
+        let partition_exists = partition < self.sample.partition_count().get();
+        if partition_exists {
+            self.sample.add_valid_record(record, partition);
+        }
 
         if is_right {
             self.totals.right_records += record.weight;
@@ -488,7 +486,9 @@ impl VerifyAnalysis {
         }
 
         self.totals.wrong_records += record.weight;
-        add_record_to(&mut self.misplaced);
+        if partition_exists {
+            self.misplaced.add_key(record.key, partition, record.weight, record.metadata);
+        }
         if record.metadata.logged_key_doubt.is_some() {
             self.doubtful_records += record.weight;
             self.doubtful_lines.add(source, record);
@@ -566,7 +566,10 @@ impl Analysis for VerifyAnalysis {
         {
             self.allow_dead_letters(&diagnosis.inference);
         }
-        self.check_doubtful_lines()?;
-        Ok(self.conclude(diagnosis))
+
+        let misplaced_inference =
+            (self.misplaced.record_count() > 0).then(|| infer(&self.misplaced));
+        self.check_doubtful_lines(diagnosis.as_ref(), misplaced_inference.as_ref())?;
+        Ok(self.conclude(diagnosis, misplaced_inference))
     }
 }
