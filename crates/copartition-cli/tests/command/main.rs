@@ -15,6 +15,7 @@ mod batches;
 mod completions;
 mod corpus;
 mod escaping;
+mod few_keys;
 mod help;
 mod key_field;
 mod logs;

@@ -17,13 +17,19 @@ use crate::inference::{Inference, Part, Verdict};
 use crate::key::{HashedForm, missing_input_error};
 use crate::questions::doubtful_lines::check_named_rules;
 use crate::questions::identify::{
-    Identification, describe_wrong_keyless_records, describe_wrong_records,
+    Identification, describe_inference, describe_wrong_keyless_records, describe_wrong_records,
 };
 use crate::report::format_time;
+
+/// The fewest wrong keys that another partition count may be said to explain, if they do not show
+/// it by themselves. One or two keys can fit by chance.
+const MIN_KEYS_FOR_OTHER_COUNT: usize = 3;
 
 /// The cause of the wrong records, and what to do about them.
 #[derive(Default)]
 struct Repair {
+    /// Describes the cause, if only the whole topic shows it.
+    topic_sentence: Option<String>,
     /// A better value for `--history`.
     suggested_history: Option<String>,
     /// The other partitioner that wrote the whole topic.
@@ -118,6 +124,7 @@ impl VerifyAnalysis {
             health,
             advice: repair.advice,
             allows_stale_count: allowed_stale.is_some(),
+            topic_sentence: repair.topic_sentence,
             suggested_history: repair.suggested_history,
             optional_change_note: repair.optional_change_note,
             inconclusive_reason,
@@ -252,10 +259,13 @@ impl VerifyAnalysis {
             };
         };
 
-        // If a time in the history is slightly off, too few records are wrong to infer their
-        // partitioner. So the inference of the whole topic is used instead.
+        // If the topic has few keys, or a time in the history is slightly off, too few records are
+        // wrong to infer their partitioner. So the inference of the whole topic is used instead.
         let is_time_inexact = self.has_inexact_change_time(&diagnosis.inference);
-        let cause = if is_time_inexact || self.are_from_one_partition(diagnosis) {
+        let are_from_one_partition = self.are_from_one_partition(diagnosis);
+        let are_from_other_count = !are_from_one_partition
+            && self.are_from_other_count(&diagnosis.inference, misplaced_inference);
+        let cause = if is_time_inexact || are_from_one_partition || are_from_other_count {
             &diagnosis.inference
         } else {
             misplaced_inference
@@ -283,6 +293,7 @@ impl VerifyAnalysis {
         };
 
         Repair {
+            topic_sentence: are_from_other_count.then(|| describe_inference(cause, &self.sample)),
             suggested_history: suggested_counts.as_deref().map(to_history),
             sole_partitioner,
             optional_change_note: self.explain_optional_change(diagnosis, &advice),
@@ -304,11 +315,33 @@ impl VerifyAnalysis {
     /// those counts explain every wrong record too. A record that was written with the old count
     /// just after the stated time qualifies. A record of another partitioner does not.
     fn has_inexact_change_time(&self, topic_inference: &Inference) -> bool {
-        let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
-        let mut misplaced = self.misplaced.representatives_with_empty_key();
         self.history.iter().any(|period| period.until.is_some())
             && topic_inference.partition_counts() == self.totals.partitions
-            && topic_inference.whole_key_rules().iter().map(|rule| rule.name()).eq(expected_rule)
+            && self.does_expected_rule_explain_all(topic_inference)
+    }
+
+    /// Returns whether the wrong records show no cause by themselves, but the whole topic shows that
+    /// the expected rule placed them with another partition count.
+    ///
+    /// Five wrong keys of six, in a topic that grew from 6 to 8 partitions, qualify. One stray
+    /// record does not.
+    fn are_from_other_count(
+        &self,
+        topic_inference: &Inference,
+        misplaced_inference: &Inference,
+    ) -> bool {
+        matches!(misplaced_inference.verdict, Verdict::None | Verdict::TooFew | Verdict::Constant)
+            && misplaced_inference.key_count >= MIN_KEYS_FOR_OTHER_COUNT
+            && topic_inference.partition_counts().len() > 1
+            && self.does_expected_rule_explain_all(topic_inference)
+    }
+
+    /// Returns whether the expected rule is the whole topic's only one, and the topic's components
+    /// explain every wrong record.
+    fn does_expected_rule_explain_all(&self, topic_inference: &Inference) -> bool {
+        let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
+        let mut misplaced = self.misplaced.representatives_with_empty_key();
+        topic_inference.whole_key_rules().iter().map(|rule| rule.name()).eq(expected_rule)
             && misplaced
                 .all(|(key, occurrence)| topic_inference.explains(key, occurrence.partition))
     }

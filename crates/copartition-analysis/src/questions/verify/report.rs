@@ -240,7 +240,7 @@ impl Verified {
             }
             _ => identification.sentence.clone(),
         };
-        facts.push(("found".into(), found));
+        facts.push(("found".into(), self.topic_sentence.clone().unwrap_or(found)));
 
         if self.health.has_finding(FindingKind::StalePartitionCount) {
             let reason = "a producer uses a smaller partition count than the others";

@@ -48,6 +48,9 @@ pub struct Verified {
     /// Whether a history without times allows the stale partition count of a producer.
     #[serde(skip)]
     pub(super) allows_stale_count: bool,
+    /// Describes the cause of the wrong records, if only the whole topic shows it.
+    #[serde(skip)]
+    pub(super) topic_sentence: Option<String>,
     /// A better value for `--history`, if the records show one.
     #[serde(skip)]
     pub(super) suggested_history: Option<String>,
