@@ -115,9 +115,11 @@ fn expect_cannot_tell(text: &str) -> String {
 
 /// Patterns whose format can only be guessed, each with the flags that an error must suggest.
 #[rustfmt::skip]
-const GUESSED_FORMATS: [(&str, &str); 14] = [
+const GUESSED_FORMATS: [(&str, &str); 16] = [
     ("orders-$P@$O $K", "--line-format '%t-%p@%o %k'"),
     ("eu-orders-$P@$O: $K v", "--line-format 'eu-orders-%p@%o: %k %s'"),
+    ("orders:$P:$O: key=b'$K' value=b'paid'", "%t:%p:%o: key=b'%k' value=%s"),
+    ("partition-test.v2:$P:$O: key=b'$K' value=b'partition=7'", "%t:%p:%o: key=b'%k' value=%s"),
     ("$K\t$P", r"--line-format '%k\t%p'"),
     ("$P: $K", "--line-format '%p: %k'"),
     ("2026-01-01 10:00:00 INFO got key=$K partition=$P", "--line-format '%h key=%k partition=%p'"),
@@ -145,6 +147,38 @@ fn a_guessed_format_is_used_if_confirmed_and_otherwise_suggested_as_flags() {
             let result = read(&render("", pattern, &records)).unwrap();
             assert_eq!(result.records(), records, "{pattern}");
             assert!(result.note.contains("of 40 sampled keys"), "{}", result.note);
+        }
+    }
+}
+
+#[test]
+fn the_lines_of_kafka_python_may_start_with_a_null_key_or_an_apostrophe() {
+    let mut records = place_like_java(["O'Hara".to_owned()].into_iter());
+    let first_lines = format!(
+        "orders:5:0: key=None value=None\norders:{}:0: key=b\"O'Hara\" value=b'a'\n",
+        records[0].1
+    );
+    records.insert(0, ("no key".into(), 5));
+    records.extend(orders());
+    let text = render(&first_lines, "orders:$P:$O: key=b'$K' value=b'paid'", &orders());
+    assert_eq!(read(&text).unwrap().records(), records);
+}
+
+#[test]
+fn a_prefix_like_that_of_kafka_python_does_not_replace_a_labelled_partition() {
+    let pattern = "app.py:3:$O: key=b'$K' value=b'paid' partition=$P";
+    assert_eq!(read(&render("", pattern, &orders())).unwrap().records(), orders());
+    let error = expect_cannot_tell(&render("", pattern, &randomly_placed_records()));
+    assert!(error.contains("partition=%p") && !error.contains("%t:%p:%o"), "{error}");
+}
+
+#[test]
+fn a_time_is_not_suggested_as_the_position_of_a_record() {
+    for time in ["10:05:30", "9:05:30", "2026-05-04T10:05:30"] {
+        let text = render("", &format!("{time}: key=b'$K' value=b'paid'"), &orders());
+        for purpose in [ReadPurpose::KeysAndPartitions, ReadPurpose::Keys] {
+            let error = read_from(Cursor::new(text.clone()), &options_for(purpose)).unwrap_err();
+            assert!(!error.to_string().contains("%t:%p:%o"), "{error}");
         }
     }
 }
@@ -578,7 +612,7 @@ fn the_error_for_a_dump_without_keys_or_partitions_shows_how_to_dump_again() {
         ("partition,offset,value\n", "$P,$O,v$O", "each record's key"),
     ] {
         let error = read(&render(header, pattern, &orders())).unwrap_err().to_string();
-        assert!(error.contains(missing) && error.ends_with("print.partition=true`"), "{error}");
+        assert!(error.contains(missing) && error.ends_with("print.timestamp=true`"), "{error}");
     }
 }
 

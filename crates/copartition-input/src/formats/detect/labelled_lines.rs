@@ -42,6 +42,15 @@ const LABEL_PATTERN: &str = r#"(?i)(^|[ ,;:|\t({]+|\[)['"]?(?:(serialized (?:key
 /// topic, and group 2 the text between the offset and the key.
 const POSITION_PATTERN: &str = r"^([\w.-]+)-\d+@\d+([ \t:,|]+(?:(?i)key ?[:=] ?)?)";
 
+/// The format of the lines that the consumer in kafka-python's documentation prints.
+const KAFKA_PYTHON_FORMAT: &str = "%t:%p:%o: key=b'%k' value=%s";
+
+/// Matches such a line: `orders:3:17: key=b'user-1' value=b'paid'`.
+const KAFKA_PYTHON_PATTERN: &str = r#"^[\w.-]+:\d+:\d+: key=(b'|b"|None).* value="#;
+
+/// Matches a line that may start with a time instead, as `2026-05-04T10:15:30: ` does.
+const TIME_PATTERN: &str = r"^[\w.-]*\d:\d\d:\d\d: ";
+
 /// The opening and closing text that programs print around a key.
 const KEY_DELIMITERS: [(&str, &str); 5] =
     [("b'", "'"), ("'", "'"), ("\"", "\""), ("", ""), ("[", "]")];
@@ -90,6 +99,12 @@ pub(super) fn guess_candidates(head: &InputHead, options: &ReadOptions) -> Vec<C
             suggested_count = formats.len();
         }
     }
+    // A labelled partition is stronger evidence than a number at the start of the line.
+    let has_partition_field = formats.iter().any(|format| format.contains("%p"));
+    if !has_partition_field && lines_with_key().take(MAX_LINES).any(is_kafka_python_line) {
+        formats.insert(0, KAFKA_PYTHON_FORMAT.into());
+        suggested_count += 1;
+    }
 
     let to_guess = |(index, format): (usize, &String)| {
         let mut guess = line_format::guess_from_line_format(head, options, format)?;
@@ -104,6 +119,12 @@ pub(super) fn guess_candidates(head: &InputHead, options: &ReadOptions) -> Vec<C
         Some(guess)
     };
     formats.iter().enumerate().filter_map(to_guess).collect()
+}
+
+/// Returns whether a line has [`KAFKA_PYTHON_FORMAT`], and cannot be one that starts with a time.
+fn is_kafka_python_line(line: Cow<'_, str>) -> bool {
+    let matches = |pattern| Regex::new(pattern).is_ok_and(|regex| regex.is_match(&line));
+    line.contains(": key=") && matches(KAFKA_PYTHON_PATTERN) && !matches(TIME_PATTERN)
 }
 
 /// Returns the formats for lines that start with a record's position, as `orders-3@17 user-1` does.
