@@ -800,7 +800,8 @@ const NO_TAB_ERROR: &str = "the line has no tab between a key and a value, so it
     that kafka-console-consumer printed with print.key=true";
 const DUMP_HINT: &str = "Dump the topic with `kcat -C -J -e -b BROKERS -t TOPIC`, or with \
     `kafka-console-consumer.sh --bootstrap-server BROKERS --topic TOPIC --from-beginning --timeout-ms \
-    10000 --property print.key=true --property print.partition=true`";
+    10000 --property print.key=true --property print.partition=true --property print.offset=true \
+    --property print.timestamp=true`";
 
 #[test]
 fn the_error_for_a_malformed_console_consumer_line_has_its_line_number() {

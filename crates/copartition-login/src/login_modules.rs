@@ -15,7 +15,8 @@ pub(crate) const KERBEROS: &str = "Kerberos (GSSAPI, the default of sasl.mechani
 /// The hint for an unsupported mechanism. Kafka's own tools support every mechanism.
 const DUMP_HINT: &str = "dump the topic with `kafka-console-consumer.sh --consumer.config FILE \
     --bootstrap-server BROKER --topic TOPIC --from-beginning --timeout-ms 10000 \
-    --property print.key=true --property print.partition=true > dump.txt`, and read that file";
+    --property print.key=true --property print.partition=true --property print.offset=true \
+    --property print.timestamp=true > dump.txt`, and read that file";
 
 /// The options of Kafka's `OAuthBearerLoginModule` whose values are copied unchanged, each with the
 /// librdkafka setting that replaces it.

@@ -17,7 +17,8 @@ use super::row::{
 /// `--property`, but older versions have no other name for it.
 pub(super) const DUMP_HINT: &str = "Dump the topic with `kcat -C -J -e -b BROKERS -t TOPIC`, or with \
     `kafka-console-consumer.sh --bootstrap-server BROKERS --topic TOPIC --from-beginning --timeout-ms \
-    10000 --property print.key=true --property print.partition=true`";
+    10000 --property print.key=true --property print.partition=true --property print.offset=true \
+    --property print.timestamp=true`";
 
 /// How a tool writes records.
 pub(super) struct DumpTool {

@@ -21,6 +21,10 @@ def follow(broker, file, tool, program):
     file.write_bytes(subprocess.run([*program, *words], capture_output=True, check=True).stdout)
     assert answer("verify", file, "-n", 6)["records"] == len(keys)
 
+    # Most records are wrong for another partitioner, so their offsets and times are listed.
+    wrong = answer("verify", file, "-n", 6, "-P", "librdkafka", exits=1)["mismatches"]
+    assert wrong and all(it["offset"] is not None and it["timestamp"] > 0 for it in wrong)
+
 
 def test_kcat(broker, tmp_path):
     follow(broker, tmp_path / "dump", "kcat", [kcat_program()])
