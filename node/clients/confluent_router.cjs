@@ -6,7 +6,7 @@
 // known, so flushes and transactions must wait for them.
 
 const { ConfluentAdmin } = require('./confluent_admin.cjs')
-const { pendingAdminConnection, runRequest, trackCall } = require('./dependent_admin.cjs')
+const { pendingAdminConnection, runRequest } = require('./dependent_admin.cjs')
 const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
 const { checkProducer } = require('./librdkafka_placement.cjs')
@@ -177,16 +177,8 @@ class ConfluentRouter {
    * @param {string} name
    * @param {number | undefined} flushTimeout In milliseconds. Only `flush` uses it.
    * @param {() => Promise<unknown>} callMethod
-   * @returns {Promise<unknown>}
    */
-  runAfterHeldRecords(name, flushTimeout, callMethod) {
-    const call = this.#waitAndRun(name, flushTimeout, callMethod)
-    if (name !== 'disconnect') return call
-    return trackCall(this.#producer._getInternalClient?.(), 'disconnects', call)
-  }
-
-  /** @type {ConfluentRouter['runAfterHeldRecords']} */
-  async #waitAndRun(name, flushTimeout, callMethod) {
+  async runAfterHeldRecords(name, flushTimeout, callMethod) {
     if (this.#hasLateRecords) await new Promise(setImmediate)
     if (!this.#held.isEmpty) {
       await this.#held.emptied(

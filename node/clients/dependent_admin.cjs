@@ -8,17 +8,18 @@
 // lock when it connects. A copy of a held lock is never released, so the admin client would hang.
 //
 // A `disconnect` waits for the request too, and then takes the lock and frees the connection. An
-// admin client that connected at that moment would hang or crash, so it waits for the `disconnect`.
+// admin client that follows such a `disconnect` must therefore wait until it has ended.
 
-const { interceptKeepingSpy } = require('./interception.cjs')
+const { interceptKeepingSpy, interceptMethod } = require('./interception.cjs')
 const { listMethods } = require('./producer_wrapper.cjs')
 
 /**
  * @typedef {object} ClientActivity
  * @property {Set<Promise<unknown>>} requests The running requests.
- * @property {Set<Promise<unknown>>} disconnects The unfinished calls of `disconnect`.
+ * @property {boolean} hasBegunDisconnect Whether `disconnect` was called. It flushes first, and
+ *   only then sets the client's own `_isDisconnecting` and waits for the lock.
  * @property {Promise<void> | undefined} [adminConnection] Resolves when the admin clients that wait
- *   for those requests have connected, or have yielded to a `disconnect`.
+ *   for those requests have connected.
  */
 
 /** @type {WeakMap<object, ClientActivity>} Several wrappers can share one internal client. */
@@ -40,18 +41,19 @@ function connectBetweenRequests(producer, admin) {
     if (!activity) return connect(...args)
     if (activity.requests.size === 0 && !client._isDisconnecting) return connect(...args)
 
-    const requests = Promise.allSettled(activity.requests)
-    const result = requests
-      .then(() => waitForDisconnect(client, activity))
-      .then(() => connect(...args))
-    const connection = Promise.allSettled([result])
-
-    // The producer's calls wait for this promise, so it must not wait for a `disconnect` in turn.
-    const adminConnection = requests.then(async () => {
-      if (activity.disconnects.size === 0) await connection
-      if (activity.adminConnection === adminConnection) activity.adminConnection = undefined
+    const followsDisconnect = activity.hasBegunDisconnect
+    const result = Promise.allSettled(activity.requests).then(async () => {
+      // A later `disconnect` waits for this admin client, unless it bypasses `partitioned`.
+      if (client._isDisconnecting || (followsDisconnect && client.isConnected())) {
+        await new Promise((resolve) => client.once('disconnected', resolve))
+      }
+      return connect(...args)
     })
-    activity.adminConnection = adminConnection
+    const connection = Promise.allSettled([result]).then(() => {
+      if (activity.adminConnection === connection) activity.adminConnection = undefined
+    })
+    // The `disconnect` and its flush must not wait for an admin client that waits for them.
+    if (!followsDisconnect) activity.adminConnection = connection
     delayOtherMethods(admin, connection)
     return result
   })
@@ -59,23 +61,11 @@ function connectBetweenRequests(producer, admin) {
 }
 
 /**
- * Resolves when an internal client has disconnected, or at once if it is not disconnecting.
- *
- * @param {any} client
- * @param {ClientActivity} activity
- */
-async function waitForDisconnect(client, activity) {
-  await Promise.allSettled(activity.disconnects)
-  // `partitioned` does not see a `disconnect` that is called on the unwrapped producer.
-  if (client._isDisconnecting) await new Promise((resolve) => client.once('disconnected', resolve))
-}
-
-/**
  * Makes an admin client's other async methods wait for its connection. The plain client connects
  * synchronously, so a program may call them without awaiting `connect`.
  *
  * @param {any} admin
- * @param {Promise<unknown>} connection
+ * @param {Promise<void>} connection
  */
 function delayOtherMethods(admin, connection) {
   for (const [name, method] of listMethods(admin)) {
@@ -87,8 +77,8 @@ function delayOtherMethods(admin, connection) {
 }
 
 /**
- * Returns the `adminConnection` of an internal client, or undefined if no admin client is waiting.
- * Await it before a call that takes the client's lock.
+ * Returns a promise that resolves when the waiting admin clients of an internal client have
+ * connected, or undefined if none is waiting. Await it before a call that takes the client's lock.
  *
  * @param {object} client
  */
@@ -104,29 +94,34 @@ const pendingAdminConnection = (client) => activities.get(client)?.adminConnecti
 async function runRequest(client, sendRequest) {
   while (pendingAdminConnection(client)) await pendingAdminConnection(client)
 
-  return trackCall(client, 'requests', sendRequest())
-}
+  const request = sendRequest()
+  // A producer has no internal client before it connects, and the request then fails.
+  if (!client) return request
 
-/**
- * Awaits a call of an internal client, so that admin clients can wait for it, and returns its result.
- *
- * @template T
- * @param {object} client
- * @param {'requests' | 'disconnects'} kind
- * @param {Promise<T>} call
- */
-async function trackCall(client, kind, call) {
-  // A producer has no internal client before it connects.
-  if (!client) return call
-
-  const activity = activities.get(client) ?? { requests: new Set(), disconnects: new Set() }
-  activities.set(client, activity)
-  activity[kind].add(call)
+  const activity = activities.get(client) ?? startTracking(client)
+  activity.requests.add(request)
   try {
-    return await call
+    return await request
   } finally {
-    activity[kind].delete(call)
+    activity.requests.delete(request)
   }
 }
 
-module.exports = { connectBetweenRequests, pendingAdminConnection, runRequest, trackCall }
+/**
+ * Creates the activity of an internal client. It follows that client's `disconnect` and not the
+ * producer's, in which a decorator or a serializer may wait for an admin client.
+ *
+ * @param {object} client
+ */
+function startTracking(client) {
+  /** @type {ClientActivity} */
+  const activity = { requests: new Set(), hasBegunDisconnect: false }
+  interceptMethod(client, 'disconnect', (disconnect, ...args) => {
+    activity.hasBegunDisconnect = true
+    return disconnect(...args)
+  })
+  activities.set(client, activity)
+  return activity
+}
+
+module.exports = { connectBetweenRequests, pendingAdminConnection, runRequest }

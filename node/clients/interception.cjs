@@ -95,11 +95,12 @@ function interceptKeepingSpy(object, name, interceptor) {
   if (typeof method !== 'function') return
 
   const isOwn = Object.hasOwn(object, name)
+  const findOriginal = () =>
+    isOwn ? method : (Reflect.get(Object.getPrototypeOf(object) ?? {}, name, object) ?? method)
   const value = new Proxy(method, {
-    apply(_, self, args) {
-      const original = isOwn ? method : (Object.getPrototypeOf(object)?.[name] ?? method)
-      return interceptor((...rest) => Reflect.apply(original, self, rest), ...args)
-    },
+    get: (_, key) => findOriginal()[key],
+    apply: (_, self, args) =>
+      interceptor((...rest) => Reflect.apply(findOriginal(), self, rest), ...args),
   })
   const descriptor = isOwn ? { value } : { value, writable: true, configurable: true }
   // Unlike `Object.defineProperty`, this accepts a frozen test double.

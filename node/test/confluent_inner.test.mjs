@@ -324,6 +324,7 @@ function slowDownDisconnect(mock) {
     client._isDisconnecting = true
     await waitForTest()
     client._isDisconnecting = false
+    client.connected = false
     mock.calls.push('disconnected')
     client.emit('disconnected')
     done()
@@ -339,8 +340,6 @@ for (const steps of [
   ['disconnect', 'connect', 'endFlush', 'answer'],
   ['disconnect', 'connect', 'answer', 'endFlush'],
   ['disconnect', 'answer', 'endFlush', 'connect'],
-  ['connect', 'disconnect', 'answer', 'endFlush'],
-  ['connect', 'commit', 'disconnect', 'answer', 'endFlush'],
 ]) {
   testBoth(
     `an admin client connects after the disconnect: ${steps.join(', ')}`,
@@ -351,7 +350,6 @@ for (const steps of [
       const pending = []
       const actions = {
         connect: () => pending.push(producer.dependentAdmin().connect()),
-        commit: () => pending.push(producer.commit()),
         disconnect: () => pending.push(producer.disconnect()),
         answer: () => mock.answers.shift()(),
         endFlush: endPhase,
@@ -363,11 +361,38 @@ for (const steps of [
 
       await endPhase()
       await Promise.all(pending)
-      const commits = steps.filter((step) => step === 'commit')
-      assert.deepEqual(mock.calls, [...commits, 'flush', 'disconnected', 'connect'])
+      assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
     },
   )
 }
+
+testBoth('a disconnect does not overtake a waiting admin client', async (install) => {
+  const mock = createSlowProducer()
+  const producer = await startRefresh(install, mock)
+  const pending = [producer.dependentAdmin().connect(), producer.commit(), producer.disconnect()]
+  await new Promise(setImmediate)
+  mock.answers.shift()()
+  await Promise.all(pending)
+  const calls = mock.calls.filter((call) => !call.startsWith('request'))
+  assert.deepEqual(calls, ['connect', 'commit', 'disconnect'])
+})
+
+testBoth("a decorator of disconnect can await an admin client's connect", async (install) => {
+  const mock = createSlowProducer()
+  const disconnect = mock.disconnect
+  mock.disconnect = async () => {
+    await new Promise(setImmediate)
+    await producer.dependentAdmin().connect()
+    await disconnect()
+  }
+  const producer = await startRefresh(install, mock)
+  const disconnected = producer.disconnect()
+  for (let turn = 0; turn < 2; turn += 1) await new Promise(setImmediate)
+  mock.answers.shift()()
+  await disconnected
+  const calls = mock.calls.filter((call) => !call.startsWith('request'))
+  assert.deepEqual(calls, ['connect', 'disconnect'])
+})
 
 test('an admin client also waits for a disconnect that bypasses the wrapper', async () => {
   const mock = createSlowProducer()
@@ -459,7 +484,14 @@ testBoth("an admin client's spy stays readable if it is not an own property", (i
   const spy = t.mock.fn()
   const neverStored = new Proxy({}, { get: (target, name) => target[name] ?? spy })
 
-  for (const admin of [new Admin(), onDemand, neverStored]) {
+  class Facade {
+    #connect = t.mock.fn()
+    get connect() {
+      return this.#connect
+    }
+  }
+
+  for (const admin of [new Admin(), onDemand, neverStored, new Facade()]) {
     const mock = new MockProducer()
     mock.dependentAdmin = () => admin
     install(mock, 'java').dependentAdmin().connect()
@@ -477,6 +509,7 @@ testBoth("a tracer can still patch an admin client's class", (install, t) => {
   const traced = t.mock.method(Admin.prototype, 'connect')
   admin.connect()
   assert.equal(traced.mock.callCount(), 1)
+  assert.equal(admin.connect.mock, traced.mock)
 })
 
 test('the first records use the counts from connect, until librdkafka would drop them', async (t) => {

@@ -236,8 +236,8 @@ for (const [client, functionName] of COMBINATIONS) {
     })
   }
 
-  for (const first of rdkafka.KafkaJS ? ['disconnect', 'connect'] : []) {
-    test(`${functionName}: an admin client that meets a refresh and a disconnect fails like a later one; first: ${first}`, async () => {
+  if (rdkafka.KafkaJS) {
+    test(`${functionName}: an admin client that meets a refresh and a disconnect fails like a later one`, async () => {
       const config = { 'test.mock.num.brokers': 1, 'test.mock.broker.rtt': 200, log_level: 0 }
       const plainProducer = new rdkafka.KafkaJS.Kafka().producer(config)
       await plainProducer.connect()
@@ -251,12 +251,10 @@ for (const [client, functionName] of COMBINATIONS) {
       await producer.send({ topic, messages: [{ key: 'user-3', value }] })
       await nextRequest(unwrapped._getInternalClient())
 
-      const steps = [
-        () => producer.disconnect(),
-        () => assert.rejects(connectAdmin(producer), { message: expected.message }),
-      ]
-      if (first === 'connect') steps.reverse()
-      await Promise.all(steps.map((step) => step()))
+      await Promise.all([
+        producer.disconnect(),
+        assert.rejects(connectAdmin(producer), { message: expected.message }),
+      ])
     })
   }
 }
