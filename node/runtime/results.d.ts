@@ -1064,7 +1064,10 @@ export interface Verified {
   readonly nullKeyRecords: number;
   /** The first records that are on a wrong partition. */
   readonly mismatches: Mismatch[];
-  /** The partitioners that explain the wrong records; null if no record is wrong. */
+  /**
+   * The partitioners that explain the wrong records; null if no record is wrong, or if a log passes
+   * and its doubtful lines leave the partitioners open.
+   */
   readonly elsewhere: Identification | null;
   /**
    * The settings with which their producers match the partitioner; empty if no record is wrong, or

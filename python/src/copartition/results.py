@@ -1867,7 +1867,9 @@ class Verified(Answer):
 
     @property
     def elsewhere(self) -> Identification | None:
-        """The partitioners that explain the wrong records; null if no record is wrong."""
+        """The partitioners that explain the wrong records; null if no record is wrong, or if a log
+        passes and its doubtful lines leave the partitioners open.
+        """
         return self._made(Identification, "elsewhere")
 
     @property

@@ -1,25 +1,26 @@
 //! Checks the cause that `verify` names for a topic with only a few keys.
 
+use copartition::{PartitionCount, Partitioner};
 use serde_json::Value;
 
 use crate::{copartition, transcript};
 
 /// Keys with the partitions that kafka-python chooses for them, of 6 and of 8.
-type Key = (&'static str, [u32; 2]);
+type Key<'a> = (&'a str, [u32; 2]);
 
-const MOVED: [Key; 5] = [
+const MOVED: [Key<'_>; 5] = [
     ("user-1", [2, 4]),
     ("user-2", [2, 0]),
     ("user-3", [5, 3]),
     ("user-4", [1, 7]),
     ("user-5", [4, 6]),
 ];
-const UNMOVED: [Key; 4] =
+const UNMOVED: [Key<'_>; 4] =
     [("user-6", [5, 5]), ("user-14", [5, 5]), ("user-23", [4, 4]), ("user-28", [1, 1])];
 const GROWTH: &str = "found the topic grew: first 6, then 8 partitions";
 
 /// Returns the dump of a topic that gets each key once an hour, and grows after the third hour.
-fn dump(keys: &[Key]) -> String {
+fn dump(keys: &[Key<'_>]) -> String {
     let (mut lines, mut end_offsets) = (String::new(), [0; 8]);
     for hour in 0..6_u64 {
         for (key, partitions) in keys {
@@ -72,15 +73,23 @@ fn growth_needs_three_wrong_keys() {
 
 #[test]
 fn growth_must_explain_every_wrong_record() {
+    // With this many keys, the whole topic shows the growth in spite of a stray record.
+    let names: Vec<String> = (1..200).map(|id| format!("user-{id}")).collect();
+    let java = Partitioner::named("java").unwrap().rule().unwrap();
+    let place =
+        |key: &str, count| java.partition(key.as_bytes(), PartitionCount::new(count).unwrap());
+    let keys = names.iter().map(|key| (key.as_str(), [place(key, 6), place(key, 8)]));
+    let (moved, unmoved): (Vec<_>, Vec<_>) = keys.partition(|(_, [old, new])| old != new);
+
     let stray = "CreateTime:1790020000000\tPartition:7\tOffset:99\tuser-1\tv\n";
-    let (_, report) = verify(&[], &(dump(&[&MOVED[..], &UNMOVED[..]].concat()) + stray));
-    assert!(report.contains("16 of 55 records") && !report.contains(GROWTH), "{report}");
+    let (_, report) = verify(&[], &(dump(&[&moved[..12], &unmoved[..20]].concat()) + stray));
+    assert!(report.contains("37 of 193 records") && !report.contains("the topic grew"), "{report}");
 }
 
 #[test]
-fn growth_with_another_partitioner_is_not_the_cause() {
-    let input = dump(&[&MOVED[..], &UNMOVED[..1]].concat());
-    let (status, report) = verify(&["-P", "librdkafka"], &input);
-    assert_eq!(status, Some(1));
-    assert!(!report.contains(GROWTH) && !report.contains("--history"), "{report}");
+fn a_producer_that_used_only_partition_0_is_not_taken_for_growth() {
+    // These keys have even hashes, so they are also on partition 0 with two partitions.
+    let keys = [("user-1", 4), ("user-5", 6), ("user-7", 4), ("user-23", 4), ("user-41", 2)];
+    let (_, report) = verify(&[], &dump(&keys.map(|(key, partition)| (key, [0, partition]))));
+    assert!(report.contains("partition 0") && !report.contains("--history 2,8"), "{report}");
 }

@@ -138,14 +138,8 @@ fn identify_names_no_part_of_the_key_that_only_doubtful_lines_show() {
 }
 
 /// The commands that name the partitioner of a topic with split keys.
-const NAMING_COMMANDS: [&str; 6] = [
-    "verify",
-    "verify --max-mismatch 100%",
-    "identify",
-    "split-keys",
-    "compare ORDERS",
-    "plan --to 24",
-];
+const NAMING_COMMANDS: [&str; 5] =
+    ["verify", "identify", "split-keys", "compare ORDERS", "plan --to 24"];
 
 /// Returns the log of a faulty topic, in which each key is also logged with each of `suffixes`.
 fn faulty_log(layout: &str, suffixes: &[&str]) -> String {
@@ -179,6 +173,18 @@ fn error_lines_in_a_faulty_log_invent_no_partitioner() {
             assert!(matches!(cleaned.status.code(), Some(0 | 1)), "{command}");
             assert!(!transcript::format(&cleaned).contains("+before"), "{command}");
         }
+    }
+}
+
+#[test]
+fn a_pass_within_the_limit_stands_and_names_no_invented_partitioner() {
+    let input = faulty_log(LAYOUTS[0], &["", "", ": timeout"]);
+    assert_result(&run("verify", &["--max-mismatch", "37"], &input), 2, &["stdin:122: "]);
+    for format in ["table", "json"] {
+        let flags = ["--max-mismatch", "38", "--details", "--format", format];
+        let output = run("verify", &flags, &input);
+        assert_result(&output, 0, &[]);
+        assert!(!transcript::format(&output).contains("+before"));
     }
 }
 

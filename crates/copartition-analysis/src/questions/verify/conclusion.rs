@@ -13,7 +13,7 @@ use crate::arguments::now_millis;
 use crate::defaults;
 use crate::error::Error;
 use crate::health::{CheckCommand, FindingKind, Health, KeyBytesDoubt};
-use crate::inference::{Inference, Part, Verdict};
+use crate::inference::{Inference, Part, Verdict, infer};
 use crate::key::{HashedForm, missing_input_error};
 use crate::questions::doubtful_lines::check_named_rules;
 use crate::questions::identify::{
@@ -40,33 +40,51 @@ struct Repair {
 }
 
 impl VerifyAnalysis {
-    /// Fails if the wrong records whose keys may include a message decide the verdict, or the
-    /// partitioner that the report names.
-    pub(super) fn check_doubtful_lines(
-        &self,
-        diagnosis: Option<&Diagnosis>,
-        misplaced_inference: Option<&Inference>,
-    ) -> Result<(), Error> {
+    /// Fails if the check would pass without the wrong records whose keys may include a message.
+    pub(super) fn check_doubtful_lines(&self) -> Result<(), Error> {
         let Some(error) = self.doubtful_lines.to_error() else { return Ok(()) };
-
         let limit = self.options.max_mismatch.unwrap_or_default();
         let (wrong, checked) = (self.totals.wrong_records, self.totals.checked_records());
         let certainly_wrong = wrong.saturating_sub(self.doubtful_records);
-        if !limit.allows(wrong, checked) && limit.allows(certainly_wrong, checked) {
-            return Err(error);
+        if limit.allows(wrong, checked) || !limit.allows(certainly_wrong, checked) {
+            return Ok(());
+        }
+        Err(error)
+    }
+
+    /// Infers the partitioners of the wrong records, or returns `None` if there are none.
+    ///
+    /// If only doubtful lines show a rule that the report would name, this fails. A check that is
+    /// within its limit does not depend on those lines, so it gets `None` and names no cause.
+    pub(super) fn infer_misplaced(
+        &self,
+        diagnosis: Option<&Diagnosis>,
+    ) -> Result<Option<Inference>, Error> {
+        let misplaced_inference =
+            (self.misplaced.record_count() > 0).then(|| infer(&self.misplaced));
+        if self.doubtful_lines.is_empty() {
+            return Ok(misplaced_inference);
         }
 
         // The rule that the user has named needs no support from the records.
         let expected_rule = self.resolved.partitioner.rule().map(|rule| rule.name());
         let topic_inference = diagnosis.map(|diagnosis| &diagnosis.inference);
-        let named_rules = (topic_inference.into_iter().chain(misplaced_inference))
+        let named_rules = (topic_inference.into_iter().chain(&misplaced_inference))
             .flat_map(Inference::suggested_key_part_rules)
             .filter(|rule| Some(rule.name()) != expected_rule);
-        check_named_rules(named_rules, &self.doubtful_lines, &self.sample.without_doubtful())
+        let limit = self.options.max_mismatch.unwrap_or_default();
+        match check_named_rules(named_rules, &self.doubtful_lines, &self.sample.without_doubtful())
+        {
+            Ok(()) => Ok(misplaced_inference),
+            Err(_) if limit.allows(self.totals.wrong_records, self.totals.checked_records()) => {
+                Ok(None)
+            }
+            Err(error) => Err(error),
+        }
     }
 
     /// Builds the result. `diagnosis` is `None` unless there are wrong records, or the history has
-    /// several partition counts. `misplaced_inference` is `None` if no record is wrong.
+    /// several partition counts. `misplaced_inference` is the result of [`Self::infer_misplaced`].
     pub(super) fn conclude(
         mut self,
         diagnosis: Option<Diagnosis>,
@@ -239,8 +257,8 @@ impl VerifyAnalysis {
         })
     }
 
-    /// Finds the cause of the wrong records and the advice. `misplaced_inference` is `None` if no
-    /// record is wrong.
+    /// Finds the cause of the wrong records and the advice. `misplaced_inference` is `None` if
+    /// there is no cause to name.
     fn plan_repair(
         &self,
         diagnosis: &Diagnosis,
@@ -262,14 +280,14 @@ impl VerifyAnalysis {
         // If the topic has few keys, or a time in the history is slightly off, too few records are
         // wrong to infer their partitioner. So the inference of the whole topic is used instead.
         let is_time_inexact = self.has_inexact_change_time(&diagnosis.inference);
-        let are_from_one_partition = self.are_from_one_partition(diagnosis);
-        let are_from_other_count = !are_from_one_partition
-            && self.are_from_other_count(&diagnosis.inference, misplaced_inference);
-        let cause = if is_time_inexact || are_from_one_partition || are_from_other_count {
-            &diagnosis.inference
-        } else {
-            misplaced_inference
-        };
+        let are_from_other_count =
+            self.are_from_other_count(&diagnosis.inference, misplaced_inference);
+        let cause =
+            if is_time_inexact || are_from_other_count || self.are_from_one_partition(diagnosis) {
+                &diagnosis.inference
+            } else {
+                misplaced_inference
+            };
 
         let suggested_counts = if allows_stale_count {
             Some(self.totals.partitions.clone())
@@ -324,13 +342,14 @@ impl VerifyAnalysis {
     /// the expected rule placed them with another partition count.
     ///
     /// Five wrong keys of six, in a topic that grew from 6 to 8 partitions, qualify. One stray
-    /// record does not.
+    /// record does not. Neither do keys that are all on partition 0, which has causes of its own.
     fn are_from_other_count(
         &self,
         topic_inference: &Inference,
         misplaced_inference: &Inference,
     ) -> bool {
         matches!(misplaced_inference.verdict, Verdict::None | Verdict::TooFew | Verdict::Constant)
+            && misplaced_inference.only_partition != Some(0)
             && misplaced_inference.key_count >= MIN_KEYS_FOR_OTHER_COUNT
             && topic_inference.partition_counts().len() > 1
             && self.does_expected_rule_explain_all(topic_inference)

@@ -38,7 +38,7 @@ use crate::arguments::{MismatchLimit, PartitionCountPeriod, epoch_to_millis};
 use crate::defaults;
 use crate::error::Error;
 use crate::forms::HashedFormVotes;
-use crate::inference::{Verdict, infer, new_checked_topic};
+use crate::inference::{Verdict, new_checked_topic};
 use crate::key::{
     HashedForm, HashedInputEvidence, KeyDisplay, RuleInput, ShownKey, assigned_partition,
 };
@@ -566,10 +566,8 @@ impl Analysis for VerifyAnalysis {
         {
             self.allow_dead_letters(&diagnosis.inference);
         }
-
-        let misplaced_inference =
-            (self.misplaced.record_count() > 0).then(|| infer(&self.misplaced));
-        self.check_doubtful_lines(diagnosis.as_ref(), misplaced_inference.as_ref())?;
+        self.check_doubtful_lines()?;
+        let misplaced_inference = self.infer_misplaced(diagnosis.as_ref())?;
         Ok(self.conclude(diagnosis, misplaced_inference))
     }
 }

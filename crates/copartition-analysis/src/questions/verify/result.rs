@@ -24,7 +24,8 @@ pub struct Verified {
     pub totals: VerifiedTotals,
     /// The first records that are on a wrong partition.
     pub mismatches: Vec<Mismatch>,
-    /// The partitioners that explain the wrong records; null if no record is wrong.
+    /// The partitioners that explain the wrong records; null if no record is wrong, or if a log
+    /// passes and its doubtful lines leave the partitioners open.
     #[serde(rename = "elsewhere")]
     pub misplaced_identification: Option<Identification>,
     /// The settings with which their producers match the partitioner; empty if no record is wrong,
