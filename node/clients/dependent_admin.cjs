@@ -10,7 +10,7 @@
 // A `disconnect` waits for the request too, and then takes the lock and frees the connection. An
 // admin client that follows such a `disconnect` must therefore wait until it has ended.
 
-const { interceptKeepingSpy, interceptMethod } = require('./interception.cjs')
+const { interceptKeepingSpy } = require('./interception.cjs')
 const { listMethods } = require('./producer_wrapper.cjs')
 
 /**
@@ -116,7 +116,7 @@ async function runRequest(client, sendRequest) {
 function startTracking(client) {
   /** @type {ClientActivity} */
   const activity = { requests: new Set(), hasBegunDisconnect: false }
-  interceptMethod(client, 'disconnect', (disconnect, ...args) => {
+  interceptKeepingSpy(client, 'disconnect', (disconnect, ...args) => {
     activity.hasBegunDisconnect = true
     return disconnect(...args)
   })

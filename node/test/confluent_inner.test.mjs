@@ -499,6 +499,15 @@ testBoth("an admin client's spy stays readable if it is not an own property", (i
   }
 })
 
+testBoth("a spy on the internal client's disconnect stays readable", async (install, t) => {
+  const mock = new MockProducer()
+  const producer = install(mock, 'java')
+  t.mock.method(mock._getInternalClient(), 'disconnect')
+  await producer.send(oneMessage('orders'))
+  await producer.disconnect()
+  assert.equal(mock._getInternalClient().disconnect.mock.callCount(), 1)
+})
+
 testBoth("a tracer can still patch an admin client's class", (install, t) => {
   class Admin {
     async connect() {}
