@@ -1,6 +1,5 @@
 //! Checks the cause that `verify` names for a topic with only a few keys.
 
-use copartition::{PartitionCount, Partitioner};
 use serde_json::Value;
 
 use crate::{copartition, transcript};
@@ -8,15 +7,42 @@ use crate::{copartition, transcript};
 /// Keys with the partitions that kafka-python chooses for them, of 6 and of 8.
 type Key<'a> = (&'a str, [u32; 2]);
 
-const MOVED: [Key<'_>; 5] = [
+const MOVED: [Key<'_>; 12] = [
     ("user-1", [2, 4]),
     ("user-2", [2, 0]),
     ("user-3", [5, 3]),
     ("user-4", [1, 7]),
     ("user-5", [4, 6]),
+    ("user-7", [2, 4]),
+    ("user-8", [3, 1]),
+    ("user-9", [5, 3]),
+    ("user-10", [2, 6]),
+    ("user-11", [4, 2]),
+    ("user-12", [0, 6]),
+    ("user-13", [1, 7]),
 ];
-const UNMOVED: [Key<'_>; 4] =
-    [("user-6", [5, 5]), ("user-14", [5, 5]), ("user-23", [4, 4]), ("user-28", [1, 1])];
+const UNMOVED: [Key<'_>; 20] = [
+    ("user-6", [5, 5]),
+    ("user-14", [5, 5]),
+    ("user-23", [4, 4]),
+    ("user-28", [1, 1]),
+    ("user-33", [4, 4]),
+    ("user-39", [0, 0]),
+    ("user-41", [2, 2]),
+    ("user-42", [4, 4]),
+    ("user-49", [1, 1]),
+    ("user-61", [1, 1]),
+    ("user-62", [0, 0]),
+    ("user-63", [3, 3]),
+    ("user-71", [2, 2]),
+    ("user-72", [2, 2]),
+    ("user-74", [0, 0]),
+    ("user-78", [2, 2]),
+    ("user-79", [5, 5]),
+    ("user-80", [1, 1]),
+    ("user-81", [3, 3]),
+    ("user-85", [0, 0]),
+];
 const GROWTH: &str = "found the topic grew: first 6, then 8 partitions";
 
 /// Returns the dump of a topic that gets each key once an hour, and grows after the third hour.
@@ -44,7 +70,7 @@ fn verify(flags: &[&str], input: &str) -> (Option<i32>, String) {
 
 #[test]
 fn growth_is_named_and_the_suggested_history_passes() {
-    let input = dump(&[&MOVED[..], &UNMOVED[..1]].concat());
+    let input = dump(&[&MOVED[..5], &UNMOVED[..1]].concat());
     let (status, report) = verify(&[], &input);
     assert_eq!(status, Some(1));
     assert!(report.contains("15 of 36 records") && report.contains(GROWTH), "{report}");
@@ -56,7 +82,7 @@ fn growth_is_named_and_the_suggested_history_passes() {
 
 #[test]
 fn the_json_still_describes_only_the_wrong_records() {
-    let input = dump(&[&MOVED[..], &UNMOVED[..1]].concat());
+    let input = dump(&[&MOVED[..5], &UNMOVED[..1]].concat());
     let result: Value = serde_json::from_str(&verify(&["--format", "json"], &input).1).unwrap();
     let sentence = result["elsewhere"]["sentence"].as_str().unwrap();
     assert!(sentence.starts_with("no known partitioner explains all 5 keys"), "{sentence}");
@@ -65,7 +91,7 @@ fn the_json_still_describes_only_the_wrong_records() {
 #[test]
 fn growth_needs_three_wrong_keys() {
     for (wrong_keys, is_named) in [(2, false), (3, true)] {
-        let (_, report) = verify(&[], &dump(&[&MOVED[..wrong_keys], &UNMOVED[..]].concat()));
+        let (_, report) = verify(&[], &dump(&[&MOVED[..wrong_keys], &UNMOVED[..4]].concat()));
         let names_growth = [GROWTH, "--history"].map(|text| report.contains(text));
         assert_eq!(names_growth, [is_named; 2], "{report}");
     }
@@ -74,15 +100,8 @@ fn growth_needs_three_wrong_keys() {
 #[test]
 fn growth_must_explain_every_wrong_record() {
     // With this many keys, the whole topic shows the growth in spite of a stray record.
-    let names: Vec<String> = (1..200).map(|id| format!("user-{id}")).collect();
-    let java = Partitioner::named("java").unwrap().rule().unwrap();
-    let place =
-        |key: &str, count| java.partition(key.as_bytes(), PartitionCount::new(count).unwrap());
-    let keys = names.iter().map(|key| (key.as_str(), [place(key, 6), place(key, 8)]));
-    let (moved, unmoved): (Vec<_>, Vec<_>) = keys.partition(|(_, [old, new])| old != new);
-
     let stray = "CreateTime:1790020000000\tPartition:7\tOffset:99\tuser-1\tv\n";
-    let (_, report) = verify(&[], &(dump(&[&moved[..12], &unmoved[..20]].concat()) + stray));
+    let (_, report) = verify(&[], &(dump(&[&MOVED[..], &UNMOVED[..]].concat()) + stray));
     assert!(report.contains("37 of 193 records") && !report.contains("the topic grew"), "{report}");
 }
 
