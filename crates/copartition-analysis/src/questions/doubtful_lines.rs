@@ -57,6 +57,7 @@ pub(super) fn check_doubtful_lines(
         return Ok(());
     }
 
+    // The rules are the answer of `identify`, so even a pass must not owe them to doubtful lines.
     let all_lines = Diagnosis::new(observed);
     let changes_answer =
         command == CheckCommand::Identify && list_rules(&all_lines) != list_rules(&other_lines);

@@ -45,10 +45,11 @@ const POSITION_PATTERN: &str = r"^([\w.-]+)-\d+@\d+([ \t:,|]+(?:(?i)key ?[:=] ?)
 /// The format of the lines that the consumer in kafka-python's documentation prints.
 const KAFKA_PYTHON_FORMAT: &str = "%t:%p:%o: key=b'%k' value=%s";
 
-/// Matches such a line: `orders:3:17: key=b'user-1' value=b'paid'`.
+/// Matches a line in [`KAFKA_PYTHON_FORMAT`]: `orders:3:17: key=b'user-1' value=b'paid'`.
 const KAFKA_PYTHON_PATTERN: &str = r#"^[\w.-]+:\d+:\d+: key=(b'|b"|None).* value="#;
 
-/// Matches a line that may start with a time instead, as `2026-05-04T10:15:30: ` does.
+/// Matches a line that may start with a time, such as `2026-05-04T10:15:30: `. It does not match
+/// `orders:3:17: `.
 const TIME_PATTERN: &str = r"^[\w.-]*\d:\d\d:\d\d: ";
 
 /// The opening and closing text that programs print around a key.
