@@ -214,10 +214,15 @@ impl Advisor<'_> {
     /// keys, so the user's own program makes the copy.
     fn migrate_and_convert_keys(&self, fixes: &[Fix]) -> TopicMigration {
         let mut migration = self.migrate_and_match_producers(Remedy::KeyForms, fixes);
-        let common_form = target::choose_key_form(self.health).unwrap_or_default();
-        migration.decisions.push(Instruction::new(format!(
-            "Choose one format for all keys. Most current records have their keys {common_form}."
-        )).with_summary(SummaryRole::Fix, format!("choose one format; most current keys are written {common_form}")));
+        let mut decision = String::from("Choose one format for all keys.");
+        let mut summary = String::from("choose one format");
+        if let Some(form) = target::choose_key_form(self.health) {
+            decision += &format!(" Most current records have their keys {form}.");
+            summary += &format!("; most current keys are written {form}");
+        }
+        let decision = Instruction::new(decision).with_summary(SummaryRole::Fix, summary);
+        migration.decisions.push(decision);
+
         let hints = self.health.key_forms.ids_in_two_forms.iter().map(|forms| forms.hint).collect();
         migration.producer_changes.push(producer_changes::use_one_key_form(hints));
 

@@ -165,8 +165,12 @@ fn find_larger_predecessor(
 
 /// Returns the description of the form that all keys should have, such as "as text". Of the forms
 /// that are still written, it is the one with the most records.
+///
+/// Returns `None` if the forms differ only in their escapes. Most keys have nothing to escape, so
+/// they do not show which producer writes more.
 pub(super) fn choose_key_form(health: &Health) -> Option<&str> {
-    let forms = health.key_forms.ids_in_two_forms.iter().flat_map(|group| &group.forms);
+    let pairs = health.key_forms.ids_in_two_forms.iter();
+    let forms = pairs.filter(|pair| !pair.differs_in_escapes).flat_map(|pair| &pair.forms);
     let active_forms = keep_active(forms.collect(), |form| form.activity, health);
     Some(&active_forms.into_iter().max_by_key(|form| form.records)?.description)
 }

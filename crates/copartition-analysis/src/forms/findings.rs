@@ -43,6 +43,9 @@ pub struct TwoEncodings {
     /// The suggested fix.
     #[serde(skip)]
     pub(crate) hint: &'static str,
+    /// Whether the two forms are JSON with different escapes.
+    #[serde(skip)]
+    pub(crate) differs_in_escapes: bool,
 }
 
 /// The keys of a topic that are serialized in the same way.
@@ -129,6 +132,7 @@ impl TwoEncodings {
             estimated: duplicates.is_estimate,
             forms: vec![older, newer],
             hint: duplicates.hint(),
+            differs_in_escapes: duplicates.differs_in_escapes(),
         }
     }
 

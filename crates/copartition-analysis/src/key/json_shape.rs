@@ -83,15 +83,7 @@ pub(super) fn text_before_payload(envelope: &[u8]) -> Option<&[u8]> {
 /// Describes how a JSON key differs from another one that identifies the same entity, such as
 /// `as JSON with spaces`. Only the first difference found is named.
 pub(super) fn describe_json_difference(key: &[u8], other_key: &[u8]) -> &'static str {
-    let compare_counts = |is_counted: fn(&u8) -> bool| {
-        let count = |json: &[u8]| json.iter().filter(|byte| is_counted(byte)).count();
-        count(key).cmp(&count(other_key))
-    };
-    let colons = compare_counts(|byte| *byte == b':');
-    let spaces = compare_counts(u8::is_ascii_whitespace);
-    let escapes = compare_counts(|byte| *byte == b'\\');
-    let quotes = compare_counts(|byte| *byte == b'"');
-
+    let CountComparison { colons, spaces, escapes, quotes } = CountComparison::new(key, other_key);
     let comparisons = [
         (colons, "as JSON with fewer members", "as JSON with more members"),
         (spaces, "as JSON without spaces", "as JSON with spaces"),
@@ -107,4 +99,33 @@ pub(super) fn describe_json_difference(key: &[u8], other_key: &[u8]) -> &'static
         }
     }
     "as JSON"
+}
+
+/// Returns whether [`describe_json_difference`] tells two keys apart by their escapes.
+pub(crate) fn differ_in_escapes(key: &[u8], other_key: &[u8]) -> bool {
+    let CountComparison { colons, spaces, escapes, .. } = CountComparison::new(key, other_key);
+    colons.is_eq() && spaces.is_eq() && escapes.is_ne()
+}
+
+/// Whether one JSON key has fewer or more of each kind of character than another key.
+struct CountComparison {
+    colons: Ordering,
+    spaces: Ordering,
+    escapes: Ordering,
+    quotes: Ordering,
+}
+
+impl CountComparison {
+    fn new(key: &[u8], other_key: &[u8]) -> Self {
+        let compare_counts = |is_counted: fn(&u8) -> bool| {
+            let count = |json: &[u8]| json.iter().filter(|byte| is_counted(byte)).count();
+            count(key).cmp(&count(other_key))
+        };
+        Self {
+            colons: compare_counts(|byte| *byte == b':'),
+            spaces: compare_counts(u8::is_ascii_whitespace),
+            escapes: compare_counts(|byte| *byte == b'\\'),
+            quotes: compare_counts(|byte| *byte == b'"'),
+        }
+    }
 }

@@ -26,7 +26,7 @@ mod hypothesis;
 mod input_evidence;
 mod interpretations;
 mod json_escapes;
-mod json_shape;
+pub(crate) mod json_shape;
 pub(crate) mod key_form;
 mod notes;
 mod placement_kind;

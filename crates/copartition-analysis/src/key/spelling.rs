@@ -24,6 +24,9 @@ pub(crate) struct Spelling {
     pub(crate) descriptions: [&'static str; 2],
     /// Whether only text can have this spelling, so that a match in a binary number means nothing.
     pub(crate) needs_text: bool,
+    /// Whether a producer writes only some of its keys in this spelling, as it escapes only certain
+    /// characters. Its other keys then look like those of a producer without the spelling.
+    pub(crate) is_partial: bool,
     /// Returns whether a key has this spelling. It runs for every distinct key, so it must be
     /// cheap.
     pub(crate) matches: KeyPredicate,
@@ -55,6 +58,7 @@ const DEFAULTS: Spelling = Spelling {
     hint: "",
     descriptions: [""; 2],
     needs_text: true,
+    is_partial: false,
     matches: |_| false,
     normalize: <[u8]>::to_vec,
     describe_variant: None,
@@ -102,6 +106,7 @@ pub(crate) static SPELLINGS: [Spelling; 11] = [
         descriptions: ["as JSON with optional escapes", "as JSON without optional escapes"],
         // A key with a schema id is not text.
         needs_text: false,
+        is_partial: true,
         matches: |key| strip_optional_escapes(key).is_some(),
         normalize: |key| strip_optional_escapes(key).unwrap_or_else(|| key.into()),
         describe_variant: Some(describe_escapes),
@@ -191,9 +196,24 @@ pub(crate) fn find_spellings(key: &[u8]) -> u16 {
     if is_plain_text(key) {
         return 0;
     }
+    select_spellings(|spelling| (spelling.matches)(key))
+}
 
+/// Returns the bits of [`find_spellings`] that stand for [partial](Spelling::is_partial) spellings.
+pub(crate) fn partial_spellings() -> u16 {
+    select_spellings(|spelling| spelling.is_partial)
+}
+
+/// Returns whether a key has a [partial](Spelling::is_partial) spelling.
+pub(crate) fn has_partial_spelling(key: &[u8]) -> bool {
+    SPELLINGS.iter().any(|spelling| spelling.is_partial && (spelling.matches)(key))
+}
+
+/// Returns a bit set of the entries of [`SPELLINGS`] that satisfy `predicate`.
+#[inline]
+fn select_spellings(predicate: impl Fn(&Spelling) -> bool) -> u16 {
     let spellings = SPELLINGS.iter().enumerate();
-    spellings.map(|(index, spelling)| u16::from((spelling.matches)(key)) << index).sum()
+    spellings.map(|(index, spelling)| u16::from(predicate(spelling)) << index).sum()
 }
 
 /// Returns whether a key contains a UUID that has a capital letter.

@@ -5,6 +5,7 @@
 //! even `split-keys` cannot store. `SEED=7` draws other topics.
 
 mod dead_letters;
+mod escapes;
 mod key_forms;
 mod limits;
 mod placement;
@@ -77,6 +78,9 @@ test_at_each_scale! {
     placement::missed_tombstones_are_counted,
     placement::offsets_order_a_partition_despite_clock_skew,
     dead_letters::split_dead_letters_are_counted,
+    escapes::ids_in_two_forms_are_counted,
+    escapes::ids_in_two_spellings_are_counted,
+    escapes::producer_without_escapes_has_stopped,
     key_forms::rare_second_form_is_counted,
     key_forms::changed_schema_is_counted,
     key_forms::random_bytes_pass,

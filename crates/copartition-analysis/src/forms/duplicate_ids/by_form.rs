@@ -47,13 +47,12 @@ pub(super) fn find_form_duplicates(
             continue;
         };
         // A match needs both keys to be in their topics' samples, and the first key in the index.
-        let (Some(indexed_set), Some(other_set), Some([indexed_key, other_key])) =
+        let (Some(indexed_set), Some(other_set), Some([_, other_key])) =
             (topics.get(indexed.topic_index), topics.get(other.topic_index), &matches.examples)
         else {
             continue;
         };
-        let sampling_rate =
-            KeySet::pair_sampling_rate([(indexed_set, indexed_key), (other_set, other_key)]);
+        let sampling_rate = matches.sampling_rate([indexed_set, other_set]);
         let scale = sampling_interval(indexed, groups.len()) as f64 / sampling_rate;
 
         let mut matched_groups = [indexed.clone(), other.clone()];

@@ -155,13 +155,12 @@ impl<'a> SpellingSearch<'a> {
     /// Returns the duplicate ids, unless there are none, or they look intentional or accidental.
     fn run(self) -> Option<DuplicateIds> {
         let interval = self.sampling_interval()?;
-        let lookup = self.look_up_keys(interval)?;
+        let mut lookup = self.look_up_keys(interval)?;
         let counterpart = self.counterpart(lookup.example);
+        lookup.matches.examples = Some([lookup.example.to_vec(), counterpart.clone()]);
         // A match needs both keys to be in their sets.
-        let sampling_rate = KeySet::pair_sampling_rate([
-            (self.source.key_set, lookup.example),
-            (self.target.key_set, &counterpart),
-        ]);
+        let sampling_rate =
+            lookup.matches.sampling_rate([self.source.key_set, self.target.key_set]);
         let scale = interval as f64 / sampling_rate;
 
         let looked_up_keys = self.source.spelled_key_count / interval;
@@ -170,7 +169,7 @@ impl<'a> SpellingSearch<'a> {
             return None;
         }
 
-        let LookupResult { mut matches, mut groups, example, .. } = lookup;
+        let LookupResult { matches, mut groups, example, .. } = lookup;
         let plain_key = (self.spelling.normalize)(example);
         let [source_group, target_group] = &mut groups;
         source_group.form = self.detect_form(example, &plain_key);
@@ -179,7 +178,6 @@ impl<'a> SpellingSearch<'a> {
         if self.variants.is_some() {
             target_group.spelling = Some(self.spelling);
         }
-        matches.examples = Some([example.to_vec(), counterpart]);
 
         // `false` is `has_added_field`: two spellings never differ by a field.
         matches.into_duplicate_ids(groups.each_ref(), false, scale)

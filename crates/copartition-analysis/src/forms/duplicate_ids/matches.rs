@@ -4,11 +4,15 @@
 //! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
 //! the keys of one topic that are serialized in the same way.
 
+use std::collections::BTreeMap;
+
 use hashbrown::HashSet;
 
 use super::group::{FormGroup, ObservedKey};
 use super::result::DuplicateIds;
+use crate::forms::key_set::KeySet;
 use crate::key::schema_id_prefix::SchemaIdPrefix;
+use crate::key::spelling::has_partial_spelling;
 use crate::observed::KeyOccurrence;
 
 /// The fewest entities that show an added field. Fewer keys may start with another key by chance.
@@ -37,6 +41,17 @@ pub(super) struct MatchCounter {
     distinctive_ids: usize,
     /// The smallest matching pair, so that the example does not depend on the order of the records.
     pub(super) examples: Option<[Vec<u8>; 2]>,
+    /// The entities, by which of their two keys have a partial spelling. One group can have keys
+    /// with and without such a spelling, and a large topic samples those at different rates.
+    strata: BTreeMap<[bool; 2], MatchStratum>,
+}
+
+/// The entities whose keys are sampled at the same rates.
+#[derive(Default)]
+struct MatchStratum {
+    ids: usize,
+    /// The smallest matching pair.
+    examples: Option<[Vec<u8>; 2]>,
 }
 
 impl MatchCounter {
@@ -58,9 +73,28 @@ impl MatchCounter {
         self.ineffective_tombstones += usize::from(has_ineffective_tombstone(keys));
         self.distinctive_ids += usize::from(is_distinctive);
         let pair = keys.map(|key| key.bytes);
-        if self.examples.as_ref().is_none_or(|[first, second]| pair < [first, second]) {
-            self.examples = Some(pair.map(<[u8]>::to_vec));
+        keep_smallest(&mut self.examples, pair);
+
+        let stratum = self.strata.entry(pair.map(has_partial_spelling)).or_default();
+        stratum.ids += 1;
+        keep_smallest(&mut stratum.examples, pair);
+    }
+
+    /// Returns the fraction of all entities with a match that have both keys in the samples.
+    /// `key_sets` has the topic of each group.
+    pub(super) fn sampling_rate(&self, key_sets: [&KeySet<'_>; 2]) -> f64 {
+        let [first_set, second_set] = key_sets;
+        let pair_rate = |[first, second]: &[Vec<u8>; 2]| {
+            KeySet::pair_sampling_rate([(first_set, first), (second_set, second)])
+        };
+        if self.strata.len() <= 1 {
+            return self.examples.as_ref().map_or(1.0, pair_rate);
         }
+
+        let extrapolate = |stratum: &MatchStratum| {
+            stratum.ids as f64 / stratum.examples.as_ref().map_or(1.0, pair_rate)
+        };
+        self.matched_indexes.len() as f64 / self.strata.values().map(extrapolate).sum::<f64>()
     }
 
     /// Returns whether enough keys match one to one, as they do if a field was added. `rate` is the
@@ -130,6 +164,13 @@ impl MatchCounter {
             duplicates.examples.reverse();
         }
         Some(duplicates)
+    }
+}
+
+/// Replaces `smallest` with a copy of `pair` if that is smaller, or is the first pair.
+fn keep_smallest(smallest: &mut Option<[Vec<u8>; 2]>, pair: [&[u8]; 2]) {
+    if smallest.as_ref().is_none_or(|[first, second]| pair < [first, second]) {
+        *smallest = Some(pair.map(<[u8]>::to_vec));
     }
 }
 

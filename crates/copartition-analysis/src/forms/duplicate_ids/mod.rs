@@ -57,6 +57,10 @@ pub(crate) fn find_duplicate_ids(topics: &[KeySet<'_>]) -> Vec<DuplicateIds> {
 
     // The sampled keys do not show which form has more records, or when it was last written.
     for duplicates in &mut all_duplicates {
+        // Only the duplicates show when each producer wrote, because the other keys are the same.
+        if duplicates.has_partial_spelling() {
+            continue;
+        }
         for (group, example) in duplicates.groups.iter_mut().zip(&duplicates.examples) {
             if let Some(topic) = topics.get(group.topic_index)
                 && let Some(all_records) = topic.summarize_form(example)

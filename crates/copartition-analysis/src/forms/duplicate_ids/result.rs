@@ -6,6 +6,7 @@
 
 use super::group::FormGroup;
 use crate::key::entity::EntityCandidates;
+use crate::key::json_shape::differ_in_escapes;
 use crate::key::key_form::{KeyBody, KeyForm};
 use crate::key::spelling::Spelling;
 
@@ -39,6 +40,24 @@ impl DuplicateIds {
     /// Returns the spelling in which the keys differ, or `None` if they differ in their form.
     pub(super) fn spelling(&self) -> Option<&'static Spelling> {
         self.groups.iter().find_map(|group| group.spelling)
+    }
+
+    /// Returns whether the keys differ in a [partial](Spelling::is_partial) spelling.
+    pub(super) fn has_partial_spelling(&self) -> bool {
+        self.spelling().is_some_and(|spelling| spelling.is_partial)
+    }
+
+    /// Returns whether the keys are JSON strings or objects that differ in their escapes.
+    pub(crate) fn differs_in_escapes(&self) -> bool {
+        let [first, second] = self.groups.each_ref().map(|group| group.form);
+        let [first_key, second_key] = &self.examples;
+        match (self.spelling(), first.body, second.body) {
+            (None, KeyBody::Json(_), KeyBody::Json(_)) => {
+                first.schema_prefix == second.schema_prefix
+                    && differ_in_escapes(first_key, second_key)
+            }
+            _ => self.has_partial_spelling(),
+        }
     }
 
     /// Returns whether the keys differ in a way that may distinguish two ids, such as letter case.

@@ -2,16 +2,17 @@
 //! sampling), so that a few `long` keys are all kept among millions of text keys.
 
 use crate::key::key_form::{MAX_CLASSIFIED_KEY_BYTES, has_replacement_character, is_plain_text};
-use crate::key::spelling::find_spellings;
+use crate::key::spelling::{find_spellings, partial_spellings};
 use crate::key::{KeyBody, KeyForm, PrefixDetection};
 use crate::observed::occurrence::KeyOccurrence;
 use crate::observed::occurrence_list::OccurrenceList;
 use crate::observed::span::Span;
 use crate::records::{KeyTable, RecordMetadata};
 
-/// The most strata that are told apart by their schema id or JSON shape. Sequential `long`s look
-/// like hundreds of schema ids. Further keys are told apart only by their format and spelling.
-const MAX_DETAILED_STRATA: usize = 16;
+/// The most [serializers](Stratum::has_same_serializer) that are told apart by their schema id or
+/// JSON shape. Sequential `long`s look like hundreds of schema ids. Further keys are told apart
+/// only by their format and spelling.
+const MAX_DETAILED_SERIALIZERS: usize = 16;
 
 /// The most keys that are kept of one stratum.
 const MAX_KEYS_PER_STRATUM: usize = 4096;
@@ -47,6 +48,14 @@ impl Stratum {
             spellings: find_spellings(key),
             has_replacement_character: has_replacement_character(key),
         })
+    }
+
+    /// Returns whether one serializer writes the keys of both strata, as it writes JSON strings with
+    /// and without escapes. The two have separate samples, so that a few escaped keys are all kept.
+    fn has_same_serializer(self, other: Self) -> bool {
+        let ignore_partial_spellings =
+            |stratum: Self| Self { spellings: stratum.spellings & !partial_spellings(), ..stratum };
+        ignore_partial_spellings(self) == ignore_partial_spellings(other)
     }
 
     /// Removes the properties that can have any number of values.
@@ -93,13 +102,15 @@ impl StratumSample {
 #[derive(Clone)]
 pub(crate) struct FormSamples {
     samples: Vec<StratumSample>,
+    /// The number of distinct [serializers](Stratum::has_same_serializer) among the samples.
+    serializer_count: usize,
     bytes_per_stratum: usize,
 }
 
 impl FormSamples {
     pub(in crate::observed) fn new(key_memory: usize) -> Self {
         let bytes_per_stratum = (key_memory / STRATUM_MEMORY_DIVISOR).max(MIN_STRATUM_BYTES);
-        Self { samples: Vec::new(), bytes_per_stratum }
+        Self { samples: Vec::new(), serializer_count: 0, bytes_per_stratum }
     }
 
     /// Adds records of a key, and returns the index of its sample, or `None` if the key is too
@@ -130,6 +141,9 @@ impl FormSamples {
     #[inline]
     fn classify(&mut self, key: &[u8]) -> Option<usize> {
         Some(self.find(Stratum::from_key(key)?).unwrap_or_else(|stratum| {
+            if !self.has_serializer(stratum) {
+                self.serializer_count += 1;
+            }
             let keys = KeyTable::new(MAX_KEYS_PER_STRATUM, self.bytes_per_stratum);
             self.samples.push(StratumSample { stratum, keys, records: 0, period: None });
             self.samples.len() - 1
@@ -144,11 +158,20 @@ impl FormSamples {
             self.samples.iter().position(|sample| sample.stratum == wanted).ok_or(wanted)
         };
         match position(stratum) {
-            Err(_) if self.samples.len() >= MAX_DETAILED_STRATA => {
+            Err(_) if self.is_full() && !self.has_serializer(stratum) => {
                 position(stratum.without_details())
             }
             result => result,
         }
+    }
+
+    /// Returns whether further serializers must share their samples.
+    const fn is_full(&self) -> bool {
+        self.serializer_count >= MAX_DETAILED_SERIALIZERS
+    }
+
+    fn has_serializer(&self, stratum: Stratum) -> bool {
+        self.samples.iter().any(|sample| sample.stratum.has_same_serializer(stratum))
     }
 
     /// Returns the keys of all samples.
@@ -166,10 +189,21 @@ impl FormSamples {
         self.sample_for(key).map_or(0.0, StratumSample::rate)
     }
 
-    /// Returns the number and the time span of all records whose keys are serialized like `key`.
+    /// Returns the number and the time span of all records from the serializer of `key`.
     /// The result's partition has no meaning.
     pub(crate) fn all_records(&self, key: &[u8]) -> Option<KeyOccurrence> {
-        let StratumSample { records, period, .. } = *self.sample_for(key)?;
+        let stratum = self.sample_for(key)?.stratum;
+        let mut records: u64 = 0;
+        let mut period = None;
+        for sample in &self.samples {
+            if sample.stratum.has_same_serializer(stratum) {
+                records = records.saturating_add(sample.records);
+                if let Some(span) = sample.period {
+                    span.add_to(&mut period);
+                }
+            }
+        }
+
         let at_time = |timestamp| RecordMetadata { timestamp, ..RecordMetadata::default() };
         let mut summary =
             KeyOccurrence::new(0, records, at_time(period.map(|period| period.first)));
@@ -177,10 +211,10 @@ impl FormSamples {
         Some(summary)
     }
 
-    /// Returns whether a key's stratum came after the first [`MAX_DETAILED_STRATA`], so that it
-    /// shares a sample with other schema ids or JSON shapes.
+    /// Returns whether a key's serializer came after the first [`MAX_DETAILED_SERIALIZERS`], so
+    /// that it shares a sample with other schema ids or JSON shapes.
     pub(crate) fn is_in_shared_sample(&self, key: &[u8]) -> bool {
-        self.samples.len() >= MAX_DETAILED_STRATA
+        self.is_full()
             && self.sample_for(key).map(|sample| sample.stratum) != Stratum::from_key(key)
     }
 
