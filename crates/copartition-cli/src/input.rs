@@ -11,6 +11,7 @@ mod interrupt;
 mod live;
 mod multiple;
 mod properties;
+mod rpk;
 mod selection;
 mod skipped;
 

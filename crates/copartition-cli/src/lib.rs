@@ -154,12 +154,13 @@ fn dispatch(command: &Command, output: &mut Output) -> CliResult {
     }
 }
 
-/// Reads the properties of `-F` and `-X` for the Schema Registry. The flags are looked up by their
-/// ids, because commands declare them in different argument groups.
+/// Reads the properties of `-F`, `-X` and `-b` for the Schema Registry. The flags are looked up by
+/// their ids, because commands declare them in different argument groups.
 fn read_registry_properties(matches: &ArgMatches) -> CliResult<Properties> {
     let file = matches.try_get_one::<OsString>("command_config").ok().flatten();
     let pairs = matches.try_get_many::<String>("property").ok().flatten();
-    read_properties(file, pairs.into_iter().flatten())
+    let servers = matches.try_get_one::<String>("bootstrap_server").ok().flatten();
+    read_properties(file, pairs.into_iter().flatten(), servers)
 }
 
 /// Returns the registry subjects of the keys: the value of `--subject`, or else `TOPIC-key` for

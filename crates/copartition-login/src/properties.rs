@@ -224,7 +224,7 @@ impl Properties {
     }
 
     /// Returns whether the last value of the setting `name` exists and is not empty.
-    pub(crate) fn is_set(&self, name: &str) -> bool {
+    pub fn is_set(&self, name: &str) -> bool {
         self.get(name).is_some_and(|value| !value.is_empty())
     }
 
