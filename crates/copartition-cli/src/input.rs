@@ -136,6 +136,11 @@ impl InputArgs {
         self.live.broker.is_record_sample()
     }
 
+    /// Returns whether `-o -N` is set, which cuts all partitions to the same length.
+    pub(crate) fn reads_last_offsets(&self) -> bool {
+        self.live.broker.reads_last_offsets()
+    }
+
     /// Returns the memory limit for keys, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
         let live_topic_count = usize::from(self.live.is_specified());

@@ -11,6 +11,9 @@ use crate::input::InputArgs;
 use crate::output::Output;
 use crate::stderr::print_note;
 
+/// The ways to count only a part of a topic without cutting its partitions to the same length.
+const SUBSET_HINT: &str = "use --since instead, or --sample-keys 1%, which can miss a hot key";
+
 /// Show the load on each partition, and the cause of any skew.
 ///
 /// Skew can come from hot keys, null keys, or too few distinct keys. Memory use is bounded: with
@@ -58,13 +61,17 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
     let page = args.report.html.open()?;
     if args.input.is_record_sample() {
-        return Err(CliError::Message(
+        return Err(CliError::Message(format!(
             "spread cannot use --sample, which reads the same number of records from each \
-             partition and would hide any skew: use --since or --sample-keys 1% instead"
-                .into(),
-        ));
+             partition and would hide any skew: {SUBSET_HINT}"
+        )));
     }
     let input = args.input.open()?.with_purpose(ReadPurpose::PartitionLoad);
+    if args.input.reads_last_offsets() {
+        print_note(&format!(
+            "-o -N reads at most N records of each partition, which can hide skew: {SUBSET_HINT}"
+        ));
+    }
     args.partitioner.print_notes(&resolved, args.report.format());
     let options = SpreadOptions {
         partitioner: args.partitioner.is_specified().then_some(resolved),

@@ -66,7 +66,8 @@ impl Repair {
     pub(super) fn without_migration(mut steps: Vec<Instruction>) -> Self {
         steps.push(
             Instruction::new(
-                "Check the topic again. While it still has the old records, add --since TIME:",
+                "Check the topic again. While it still has the old records, add --since TIME. If \
+                 a producer's timestamps lag, add -o -N (the last N offsets) instead:",
             )
             .with_command(SuggestedCommand::OnInput("identify".into())),
         );

@@ -161,6 +161,11 @@ impl BrokerArgs {
         self.sample.is_some()
     }
 
+    /// Returns whether `-o -N` is set.
+    pub(super) fn reads_last_offsets(&self) -> bool {
+        OffsetRange::parse(&self.offset).is_ok_and(|range| range.counts_from_end())
+    }
+
     /// Formats the connection flags with which a suggested command reads `topic`, without secrets.
     pub(crate) fn to_cli_arguments(
         &self,

@@ -50,6 +50,9 @@ fn short_help_has_two_valid_examples_and_a_live_one_if_the_command_connects() {
             if let Err(error) = copartition_cli::parser().try_get_matches_from(words) {
                 panic!("{example}: {error}");
             }
+            if example.contains(" -o ") {
+                assert!(help.contains("-o, --offset"), "{help}");
+            }
         }
         let can_connect = command.get_arguments().any(|arg| arg.get_id() == "timeout");
         assert_eq!(examples.contains(" -b "), can_connect, "{help}");

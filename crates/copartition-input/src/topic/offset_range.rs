@@ -100,6 +100,11 @@ impl OffsetRange {
         check_period(start.max(since), end.into_iter().chain(until).min())
     }
 
+    /// Returns whether the range starts a number of offsets before each partition's end.
+    pub const fn counts_from_end(&self) -> bool {
+        matches!(self.start, StartPosition::Last(_))
+    }
+
     /// Returns the consumer group whose committed offsets must be looked up for the start.
     pub(super) fn consumer_group(&self) -> Option<&str> {
         match &self.start {

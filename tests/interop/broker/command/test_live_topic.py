@@ -10,6 +10,7 @@ import signal
 import subprocess
 import time
 import uuid
+import zlib
 
 import kafka_broker
 import pytest
@@ -367,6 +368,49 @@ def test_the_note_of_a_sample_leads_to_a_new_producer(new_topic):
     asked = ["verify", "-b", topic.bootstrap_servers, "-t", topic.name]
     assert "for the newest, use -o -N instead" in staged.run(*asked, "--sample", 60).stderr
     staged.run(*asked, "-o", -20, exits=1)
+
+
+def test_the_note_of_the_last_offsets_leads_to_the_skew(new_topic):
+    topic = new_topic(2)
+    topic.send([b"%d" % n for n in range(400)], lambda key: int(int(key) < 40))
+    more = {"servers": topic.bootstrap_servers}
+
+    document, said = spread(topic.name, "-o", "-40", **more)
+    assert records(document) == [40, 40]
+    assert "can hide skew: use --since instead, or --sample-keys" in said
+
+    for options in ["--since", "1h"], ["-o", "-1h"], ["-o", "0"]:
+        document, said = spread(topic.name, *options, **more)
+        assert records(document) == [360, 40]
+        assert "can hide skew" not in said
+    larger, smaller = records(spread(topic.name, "--sample-keys", "50%", **more)[0])
+    assert larger > 4 * smaller
+
+
+def test_the_check_after_a_repair_finds_a_producer_whose_timestamps_lag(new_topic):
+    topic, keys = new_topic(3), [b"user-%d" % n for n in range(90)]
+    asked = ["verify", "-b", topic.bootstrap_servers, "-t", topic.name]
+    producer = KafkaProducer(bootstrap_servers=topic.bootstrap_servers)
+    two_hours_ago = int(time.time() - 7200) * 1000
+
+    def send_like_librdkafka():
+        for key in keys:
+            partition = zlib.crc32(key) % 3
+            producer.send(topic.name, b"0", key, partition=partition, timestamp_ms=two_hours_ago)
+        producer.flush(SECONDS)
+
+    send_like_librdkafka()
+    topic.send(keys)
+    steps = " ".join(staged.run(*asked, "--details", exits=1).stdout.split())
+    assert "--since TIME. If a producer's timestamps lag, use -o -N" in steps
+
+    send_like_librdkafka()
+    staged.run(*asked, "--since", "1h")
+    staged.run(*asked, "-o", -15, exits=1)
+    producer.close()
+
+    topic.send(keys)
+    staged.run(*asked, "-o", -15)
 
 
 def test_the_step_that_confirms_a_configuration_finds_lagging_records(new_topic):
