@@ -45,8 +45,8 @@ const EXAMPLES: &str = r#"Examples:
 
     partitioner=murmur2_random
 
-  only if  each topic configuration for rd_kafka_topic_new or Topic::create has
-           this setting too: it inherits nothing from the producer
+  only if  each topic configuration that you pass to `rd_kafka_topic_new` or
+           `Topic::create` has this setting too
 
   note  a producer's partitioner applies to all its topics: if it writes others,
         use a per-topic partitioner (docs/drop-in/README.md) or a second

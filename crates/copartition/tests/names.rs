@@ -141,16 +141,32 @@ fn a_matching_setting_has_the_conditions_of_both_clients() {
 fn a_condition_is_given_only_where_the_client_can_ignore_the_advice() {
     // Each case has a client, the partitioner to match, and a part of the condition.
     for (client, like, expected) in [
-        ("confluent-kafka-go", "java", Some("PartitionAny, and the setting is inside")),
+        ("confluent-kafka-go", "java", Some("PartitionAny`, and any `default.topic.config`")),
         ("confluent-kafka-go", "librdkafka", Some("PartitionAny")),
         ("confluent-kafka-javascript", "java", Some("topic configuration")),
         ("confluent-kafka-javascript", "librdkafka", None),
-        ("spark", "java", Some("column named partition")),
+        ("spark", "java", Some("column named `partition`")),
         ("clickhouse", "java", Some("named collection")),
         ("clickhouse", "librdkafka", None),
         ("rdkafka-ruby", "java", Some("topic_config:")),
         ("rdkafka-ruby", "rdkafka-ruby:partition_key_murmur2_random", None),
-        ("goka", "java", Some("sign bit")),
+        ("spring-cloud-stream", "java", Some("record's key, with `messageKeyExpression`")),
+        ("spring-cloud-stream", "spring-cloud-stream", Some("`partitionCount`")),
+        ("fluentd", "java", Some("field named `partition`")),
+        ("fluentd", "ruby-kafka", Some("`partition` or `partition_key`")),
+        ("fluentd", "ruby-kafka:murmur2", Some("`partition` or `partition_key`")),
+        ("faust", "java", Some("`confluent://`")),
+        ("faust", "librdkafka", Some("`confluent://`")),
+        ("kafka-ts", "java", Some("`partition` field")),
+        ("kafka_ex", "java", Some("same key")),
+        ("kafka_ex", "kafka_ex:legacy", Some("same key")),
+        ("kafka_ex", "librdkafka", Some("same key")),
+        ("lua-resty-kafka", "java", Some("`producer:new`")),
+        ("lua-resty-kafka", "lua-resty-kafka", None),
+        ("materialize", "java", Some("text of the column")),
+        ("materialize", "materialize", None),
+        ("goka", "java", Some("`murmur2(key) & 0x7fffffff`")),
+        ("goka", "beats", Some("`hash & 0x7fffffff`")),
         ("goka", "librdkafka", Some("the partition itself")),
         ("goka", "sarama", None),
         ("confluent-kafka", "java", None),
@@ -161,7 +177,7 @@ fn a_condition_is_given_only_where_the_client_can_ignore_the_advice() {
     }
 
     let with_block = MatchingSetting::find("java", "confluent-kafka-javascript:kafkajs").unwrap();
-    assert_eq!(with_block.like_condition, Some("the kafkaJS block is not empty"));
+    assert_eq!(with_block.like_condition, Some("the `kafkaJS` block is not empty"));
 }
 
 #[test]
@@ -255,6 +271,14 @@ fn lookup(name: &str) -> (&'static str, Option<String>) {
     let resolved = resolve(name).unwrap();
     assert_eq!(Partitioner::named(name).unwrap().name(), resolved.partitioner.name());
     (resolved.partitioner.name(), resolved.version_note.map(|note| note.to_string()))
+}
+
+#[test]
+fn the_setting_for_dotnet_is_not_taken_for_a_name_of_rdkafka_ruby() {
+    let message = resolve("Partitioner.Murmur2Random").err().unwrap().to_string();
+    assert!(!message.contains("did you mean"), "{message}");
+    let message = resolve("partition_key_murmur2_random").err().unwrap().to_string();
+    assert!(message.ends_with("rdkafka-ruby:partition_key_murmur2_random?"), "{message}");
 }
 
 #[test]

@@ -20275,10 +20275,10 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 			v23 = i32(0)
 			v24 = i32(0)
 			v25 = i32(-1)
-		l243:
+		l244:
 			{
 				v26 = v23 << 3
-			l233:
+			l234:
 				{
 					{
 						{
@@ -20378,8 +20378,8 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 											v7 = t91
 											switch v14 + i32(-4) {
 											case 4:
-												t111 := int64(load64(mem, uint32(v7)))
-												if t111 != i64(7003786219187500397) {
+												t114 := int64(load64(mem, uint32(v7)))
+												if t114 != i64(7003786219187500397) {
 													goto l67
 												}
 												goto l61
@@ -20403,46 +20403,54 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 													goto l67
 												}
 												goto l61
+											case 20:
+												t96 := int64(load64(mem, uint32(v7)))
+												t97 := int64(load64(mem, uint32(v7+i32(8))))
+												t98 := int64(load64(mem, uint32(v7+i32(16))))
+												if !(t96^i64(8028075807038660976)|(t97^i64(0x756d72756d72656e))|(t98^i64(7885631897793081970)) == 0) {
+													goto l67
+												}
+												goto l61
 											case 3:
-												t96 := int32(load32(mem, uint32(v7)))
-												t97 := t96 ^ i32(1752463728)
-												v2 = v7 + i32(3)
-												t98 := int32(load32(mem, uint32(v2)))
-												if t97|(t98^i32(862875496)) == 0 {
-													goto l61
-												}
 												t99 := int32(load32(mem, uint32(v7)))
-												t100 := int32(load32(mem, uint32(v2)))
-												if t99^i32(1634431858)|(t100^i32(0x616b6661)) == 0 {
+												t100 := t99 ^ i32(1752463728)
+												v2 = v7 + i32(3)
+												t101 := int32(load32(mem, uint32(v2)))
+												if t100|(t101^i32(862875496)) == 0 {
 													goto l61
 												}
-												t101 := int32(load32(mem, uint32(v7)))
-												t102 := int32(load32(mem, uint32(v7+i32(3))))
-												if t101^i32(1769108595)|(t102^i32(1769631081)) != 0 {
+												t102 := int32(load32(mem, uint32(v7)))
+												t103 := int32(load32(mem, uint32(v2)))
+												if t102^i32(1634431858)|(t103^i32(0x616b6661)) == 0 {
+													goto l61
+												}
+												t104 := int32(load32(mem, uint32(v7)))
+												t105 := int32(load32(mem, uint32(v7+i32(3))))
+												if t104^i32(1769108595)|(t105^i32(1769631081)) != 0 {
 													goto l67
 												}
 												goto l61
 											case 1:
-												t103 := int32(load32(mem, uint32(v7)))
-												t104 := t103 ^ i32(1851880038)
+												t106 := int32(load32(mem, uint32(v7)))
+												t107 := t106 ^ i32(1851880038)
 												v2 = v7 + i32(4)
-												t105 := int32(mem[uint32(v2)])
-												if t104|(t105^i32(122)) == 0 {
+												t108 := int32(mem[uint32(v2)])
+												if t107|(t108^i32(122)) == 0 {
 													goto l61
 												}
-												t106 := int32(load32(mem, uint32(v7)))
-												t107 := int32(mem[uint32(v2)])
-												if t106^i32(1818321779)|(t107^i32(97)) == 0 {
+												t109 := int32(load32(mem, uint32(v7)))
+												t110 := int32(mem[uint32(v2)])
+												if t109^i32(1818321779)|(t110^i32(97)) == 0 {
 													goto l61
 												}
 												goto l67
 											case 2:
-												t108 := int32(load32(mem, uint32(v7)))
-												t109 := t108 ^ i32(862155363)
+												t111 := int32(load32(mem, uint32(v7)))
+												t112 := t111 ^ i32(862155363)
 												v2 = v7 + i32(4)
-												t110 := int32(load16(mem, uint32(v2)))
-												if t109|(t110^i32(25394)) != 0 {
-													goto l68
+												t113 := int32(load16(mem, uint32(v2)))
+												if t112|(t113^i32(25394)) != 0 {
+													goto l69
 												}
 												goto l61
 											}
@@ -20458,10 +20466,10 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 									v7 = v8 + i32(4)
 									v9 = i32(0)
 									goto l54
-								l68:
-									t112 := int32(load32(mem, uint32(v7)))
-									t113 := int32(load16(mem, uint32(v2)))
-									if t112^i32(1752463728)|(t113^i32(28271)) == 0 {
+								l69:
+									t115 := int32(load32(mem, uint32(v7)))
+									t116 := int32(load16(mem, uint32(v2)))
+									if t115^i32(1752463728)|(t116^i32(28271)) == 0 {
 										goto l61
 									}
 								}
@@ -20469,135 +20477,135 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 								v12 = i32(0)
 								v6 = i32(4)
 								v1 = i32(0)
-							l81:
+							l82:
 								v2 = v1
-							l71:
+							l72:
 								v1 = v2 + i32(88)
 								{
-									t114 := int32(mem[uint32(v2+i32(102691))])
-									if t114 != i32(1) {
-										goto l69
+									t117 := int32(mem[uint32(v2+i32(102691))])
+									if t117 != i32(1) {
+										goto l70
 									}
-									t115 := int32(load32(mem, uint32(v2+i32(102648))))
-									if t115 == 0 {
-										t116 := int32(load32(mem, uint32(v2+i32(102656))))
-										t117 := v3 + i32(176)
-										v15 = t116
-										t118 := int32(load32(mem, uint32(v2+i32(102660))))
-										t119 := v15
-										v5 = t118
-										m.fn165(t117, t119, v5)
+									t118 := int32(load32(mem, uint32(v2+i32(102648))))
+									if t118 == 0 {
+										t119 := int32(load32(mem, uint32(v2+i32(102656))))
+										t120 := v3 + i32(176)
+										v15 = t119
+										t121 := int32(load32(mem, uint32(v2+i32(102660))))
+										t122 := v15
+										v5 = t121
+										m.fn165(t120, t122, v5)
 										mem = m.memory
-										t120 := int32(load32(mem, uint64(uint32(v3))+180))
-										v2 = t120
+										t123 := int32(load32(mem, uint64(uint32(v3))+180))
+										v2 = t123
 										{
 											{
 												{
-													t121 := int32(load32(mem, uint64(uint32(v3))+184))
-													if uint32(t121) < uint32(v14) {
-														goto l73
-													}
-													t122 := m.fn230(v7, v2, v14)
-													mem = m.memory
-													if t122 == 0 {
+													t124 := int32(load32(mem, uint64(uint32(v3))+184))
+													if uint32(t124) < uint32(v14) {
 														goto l74
 													}
+													t125 := m.fn230(v7, v2, v14)
+													mem = m.memory
+													if t125 == 0 {
+														goto l75
+													}
 												}
-											l73:
-												t123 := int32(load32(mem, uint64(uint32(v3))+176))
-												v15 = t123
+											l74:
+												t126 := int32(load32(mem, uint64(uint32(v3))+176))
+												v15 = t126
 												if v15 == 0 {
-													goto l75
+													goto l76
 												}
-												t124 := int32(load32(mem, uint32(v2+i32(-4))))
-												v5 = t124
+												t127 := int32(load32(mem, uint32(v2+i32(-4))))
+												v5 = t127
 												v13 = v5 & i32(-8)
-												t125 := v13
+												t128 := v13
 												v5 = v5 & i32(3)
-												p126 := i32(8)
+												p129 := i32(8)
 												if v5 != 0 {
-													p126 = i32(4)
+													p129 = i32(4)
 												}
-												if uint32(t125) < uint32(p126+v15) {
+												if uint32(t128) < uint32(p129+v15) {
 													m.fn11(i32(132484), i32(46), i32(132532))
 													mem = m.memory
 													panic("unreachable")
 												}
 												if v5 == 0 {
-													goto l77
+													goto l78
 												}
 												if uint32(v13) > uint32(v15+i32(39)) {
 													m.fn11(i32(132548), i32(46), i32(132596))
 													mem = m.memory
 													panic("unreachable")
 												}
-											l77:
+											l78:
 												m.fn9(v2)
 												mem = m.memory
-												goto l75
+												goto l76
 											}
-										l74:
+										l75:
 											{
-												t127 := int32(load32(mem, uint64(uint32(v3))+176))
-												v13 = t127
+												t130 := int32(load32(mem, uint64(uint32(v3))+176))
+												v13 = t130
 												if v13 == 0 {
-													goto l79
+													goto l80
 												}
 												m.fn22(v2, v13, i32(1))
 												mem = m.memory
 											}
-										l79:
+										l80:
 											{
-												t128 := int32(load32(mem, uint64(uint32(v3))+136))
-												if v12 != t128 {
-													goto l80
+												t131 := int32(load32(mem, uint64(uint32(v3))+136))
+												if v12 != t131 {
+													goto l81
 												}
 												m.fn166(v3 + i32(136))
 												mem = m.memory
-												t129 := int32(load32(mem, uint64(uint32(v3))+140))
-												v6 = t129
+												t132 := int32(load32(mem, uint64(uint32(v3))+140))
+												v6 = t132
 											}
-										l80:
+										l81:
 											v2 = v6 + v12<<3
 											store32(mem, uint64(uint32(v2))+4, uint32(v5))
 											store32(mem, uint32(v2), uint32(v15))
-											t130 := v3
+											t133 := v3
 											v12 = v12 + i32(1)
-											store32(mem, uint64(uint32(t130))+144, uint32(v12))
+											store32(mem, uint64(uint32(t133))+144, uint32(v12))
 										}
-									l75:
+									l76:
 										if v1 != i32(26224) {
-											goto l81
+											goto l82
 										}
-										goto l72
+										goto l73
 									}
 								}
-							l69:
+							l70:
 								v2 = v1
 								if v1 != i32(26224) {
-									goto l71
+									goto l72
 								}
-								goto l72
+								goto l73
 							l61:
 								v23 = i32(0)
-								t131 := int32(load32(mem, uint64(uint32(v3))+224))
-								v2 = t131
+								t134 := int32(load32(mem, uint64(uint32(v3))+224))
+								v2 = t134
 								if v2 == 0 {
-									goto l82
+									goto l83
 								}
 								v24 = i32(4)
-								t132 := int32(load32(mem, uint64(uint32(v3))+228))
-								v7 = t132
-								t133 := int32(load32(mem, uint32(v7+i32(-4))))
-								v1 = t133
+								t135 := int32(load32(mem, uint64(uint32(v3))+228))
+								v7 = t135
+								t136 := int32(load32(mem, uint32(v7+i32(-4))))
+								v1 = t136
 								v14 = v1 & i32(-8)
-								t134 := v14
+								t137 := v14
 								v1 = v1 & i32(3)
-								p135 := i32(8)
+								p138 := i32(8)
 								if v1 != 0 {
-									p135 = i32(4)
+									p138 = i32(4)
 								}
-								if uint32(t134) < uint32(p135+v2) {
+								if uint32(t137) < uint32(p138+v2) {
 									m.fn11(i32(132484), i32(46), i32(132532))
 									mem = m.memory
 									panic("unreachable")
@@ -20610,81 +20618,81 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 										mem = m.memory
 										panic("unreachable")
 									}
-									goto l85
+									goto l86
 								}
 								v23 = i32(0)
-								goto l85
+								goto l86
 							}
-						l72:
-							p136 := v12
+						l73:
+							p139 := v12
 							if uint32(v12) > uint32(i32(5)) {
-								p136 = i32(0)
+								p139 = i32(0)
 							}
-							v23 = p136
-							t137 := int32(load32(mem, uint64(uint32(v3))+140))
-							v24 = t137
-							t138 := int32(load32(mem, uint64(uint32(v3))+136))
-							v20 = t138
-							t139 := int32(load32(mem, uint64(uint32(v3))+224))
-							v2 = t139
+							v23 = p139
+							t140 := int32(load32(mem, uint64(uint32(v3))+140))
+							v24 = t140
+							t141 := int32(load32(mem, uint64(uint32(v3))+136))
+							v20 = t141
+							t142 := int32(load32(mem, uint64(uint32(v3))+224))
+							v2 = t142
 							if v2 == 0 {
-								goto l82
+								goto l83
 							}
-							t140 := int32(load32(mem, uint32(v7+i32(-4))))
-							v1 = t140
+							t143 := int32(load32(mem, uint32(v7+i32(-4))))
+							v1 = t143
 							v14 = v1 & i32(-8)
-							t141 := v14
+							t144 := v14
 							v1 = v1 & i32(3)
-							p142 := i32(8)
+							p145 := i32(8)
 							if v1 != 0 {
-								p142 = i32(4)
+								p145 = i32(4)
 							}
-							if uint32(t141) < uint32(p142+v2) {
+							if uint32(t144) < uint32(p145+v2) {
 								m.fn11(i32(132484), i32(46), i32(132532))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v1 == 0 {
-								goto l85
+								goto l86
 							}
 							if uint32(v14) <= uint32(v2+i32(39)) {
-								goto l85
+								goto l86
 							}
 							m.fn11(i32(132548), i32(46), i32(132596))
 							mem = m.memory
 							panic("unreachable")
 						}
-					l85:
+					l86:
 						m.fn9(v7)
 						mem = m.memory
-					l82:
+					l83:
 						if v9 == 0 {
 							goto l60
 						}
-						t143 := int32(load32(mem, uint32(v8+i32(-4))))
-						v2 = t143
+						t146 := int32(load32(mem, uint32(v8+i32(-4))))
+						v2 = t146
 						v1 = v2 & i32(-8)
-						t144 := v1
+						t147 := v1
 						v2 = v2 & i32(3)
-						p145 := i32(8)
+						p148 := i32(8)
 						if v2 != 0 {
-							p145 = i32(4)
+							p148 = i32(4)
 						}
 						v9 = v9 << 3
-						if uint32(t144) < uint32(p145+v9) {
+						if uint32(t147) < uint32(p148+v9) {
 							m.fn11(i32(132484), i32(46), i32(132532))
 							mem = m.memory
 							panic("unreachable")
 						}
 						if v2 == 0 {
-							goto l89
+							goto l90
 						}
 						if uint32(v1) > uint32(v9+i32(39)) {
 							m.fn11(i32(132548), i32(46), i32(132596))
 							mem = m.memory
 							panic("unreachable")
 						}
-					l89:
+					l90:
 						m.fn9(v8)
 						mem = m.memory
 					}
@@ -20697,1123 +20705,1089 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 					if v23 != 0 {
 						v10 = v24 + v23<<3
 						v15 = i32(0)
-						t146 := int32(load32(mem, uint64(uint32(v3))+92))
-						v11 = t146
-						t147 := int32(load32(mem, uint64(uint32(v3))+88))
-						v27 = t147
+						t149 := int32(load32(mem, uint64(uint32(v3))+92))
+						v11 = t149
+						t150 := int32(load32(mem, uint64(uint32(v3))+88))
+						v27 = t150
 						v4 = i32(4)
 						v7 = i32(4)
 						v12 = i32(0)
 						v6 = v24
-					l99:
+					l100:
 						{
-							t148 := int32(load32(mem, uint32(v6)))
-							t149 := v3 + i32(176)
-							v5 = t148
-							t150 := int32(load32(mem, uint64(uint32(v6))+4))
-							t151 := v5
-							v13 = t150
-							m.fn25(t149, t151, v13)
+							t151 := int32(load32(mem, uint32(v6)))
+							t152 := v3 + i32(176)
+							v5 = t151
+							t153 := int32(load32(mem, uint64(uint32(v6))+4))
+							t154 := v5
+							v13 = t153
+							m.fn25(t152, t154, v13)
 							mem = m.memory
 							v8 = v12 << 3
-							t152 := int32(load32(mem, uint64(uint32(v3))+196))
-							v1 = t152
-							t153 := int32(load32(mem, uint64(uint32(v3))+192))
-							v14 = t153
+							t155 := int32(load32(mem, uint64(uint32(v3))+196))
+							v1 = t155
+							t156 := int32(load32(mem, uint64(uint32(v3))+192))
+							v14 = t156
 							{
 								if v12 == 0 {
-									goto l93
+									goto l94
 								}
 								v2 = i32(0)
-							l96:
+							l97:
 								{
 									{
 										v9 = v7 + v2
-										t154 := int32(load32(mem, uint32(v9+i32(4))))
-										if t154 != v1 {
-											goto l94
-										}
-										t155 := int32(load32(mem, uint32(v9)))
-										t156 := m.fn230(t155, v14, v1)
-										mem = m.memory
-										if t156 == 0 {
+										t157 := int32(load32(mem, uint32(v9+i32(4))))
+										if t157 != v1 {
 											goto l95
 										}
+										t158 := int32(load32(mem, uint32(v9)))
+										t159 := m.fn230(t158, v14, v1)
+										mem = m.memory
+										if t159 == 0 {
+											goto l96
+										}
 									}
-								l94:
-									t157 := v8
+								l95:
+									t160 := v8
 									v2 = v2 + i32(8)
-									if t157 != v2 {
-										goto l96
+									if t160 != v2 {
+										goto l97
 									}
 								}
-							l93:
+							l94:
 								{
-									t158 := int32(load32(mem, uint64(uint32(v3))+224))
-									if v12 != t158 {
-										goto l97
+									t161 := int32(load32(mem, uint64(uint32(v3))+224))
+									if v12 != t161 {
+										goto l98
 									}
 									m.fn166(v3 + i32(224))
 									mem = m.memory
-									t159 := int32(load32(mem, uint64(uint32(v3))+228))
-									v7 = t159
+									t162 := int32(load32(mem, uint64(uint32(v3))+228))
+									v7 = t162
 								}
-							l97:
+							l98:
 								v2 = v7 + v8
 								store32(mem, uint64(uint32(v2))+4, uint32(v1))
 								store32(mem, uint32(v2), uint32(v14))
-								t160 := v3
+								t163 := v3
 								v12 = v12 + i32(1)
-								store32(mem, uint64(uint32(t160))+232, uint32(v12))
+								store32(mem, uint64(uint32(t163))+232, uint32(v12))
 								m.fn167(v3+i32(176), v5, v13, v27, v11, v17, v16)
 								mem = m.memory
 								{
-									t161 := int32(load32(mem, uint64(uint32(v3))+144))
-									v2 = t161
-									t162 := int32(load32(mem, uint64(uint32(v3))+136))
-									if v2 != t162 {
-										goto l98
+									t164 := int32(load32(mem, uint64(uint32(v3))+144))
+									v2 = t164
+									t165 := int32(load32(mem, uint64(uint32(v3))+136))
+									if v2 != t165 {
+										goto l99
 									}
 									m.fn168(v3 + i32(136))
 									mem = m.memory
 								}
-							l98:
-								t163 := int32(load32(mem, uint64(uint32(v3))+140))
-								v4 = t163
+							l99:
+								t166 := int32(load32(mem, uint64(uint32(v3))+140))
+								v4 = t166
 								v1 = v4 + v2*i32(12)
-								t164 := int64(load64(mem, uint64(uint32(v3))+176))
-								store64(mem, uint32(v1), uint64(t164))
-								t165 := int32(load32(mem, uint64(uint32(v3))+184))
-								store32(mem, uint64(uint32(v1))+8, uint32(t165))
-								t166 := v3
+								t167 := int64(load64(mem, uint64(uint32(v3))+176))
+								store64(mem, uint32(v1), uint64(t167))
+								t168 := int32(load32(mem, uint64(uint32(v3))+184))
+								store32(mem, uint64(uint32(v1))+8, uint32(t168))
+								t169 := v3
 								v15 = v2 + i32(1)
-								store32(mem, uint64(uint32(t166))+144, uint32(v15))
+								store32(mem, uint64(uint32(t169))+144, uint32(v15))
 							}
-						l95:
+						l96:
 							v6 = v6 + i32(8)
 							if v6 == v10 {
-								goto l92
+								goto l93
 							}
-							goto l99
+							goto l100
 						}
 					}
 					v4 = i32(4)
-					goto l92
-				l92:
+					goto l93
+				l93:
 					{
 						{
 							{
 								{
 									if v20 == 0 {
-										goto l100
+										goto l101
 									}
-									t167 := int32(load32(mem, uint32(v24+i32(-4))))
-									v2 = t167
+									t170 := int32(load32(mem, uint32(v24+i32(-4))))
+									v2 = t170
 									v1 = v2 & i32(-8)
-									t168 := v1
+									t171 := v1
 									v2 = v2 & i32(3)
-									p169 := i32(8)
+									p172 := i32(8)
 									if v2 != 0 {
-										p169 = i32(4)
+										p172 = i32(4)
 									}
 									v9 = v20 << 3
-									if uint32(t168) < uint32(p169+v9) {
+									if uint32(t171) < uint32(p172+v9) {
 										m.fn11(i32(132484), i32(46), i32(132532))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v2 == 0 {
-										goto l102
+										goto l103
 									}
 									if uint32(v1) > uint32(v9+i32(39)) {
 										m.fn11(i32(132548), i32(46), i32(132596))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l102:
+								l103:
 									m.fn9(v24)
 									mem = m.memory
-									t170 := int32(load32(mem, uint64(uint32(v3))+144))
-									v15 = t170
-									t171 := int32(load32(mem, uint64(uint32(v3))+140))
-									v4 = t171
+									t173 := int32(load32(mem, uint64(uint32(v3))+144))
+									v15 = t173
+									t174 := int32(load32(mem, uint64(uint32(v3))+140))
+									v4 = t174
 								}
-							l100:
-								t172 := int32(load32(mem, uint64(uint32(v3))+136))
-								v10 = t172
+							l101:
+								t175 := int32(load32(mem, uint64(uint32(v3))+136))
+								v10 = t175
 								{
-									t173 := int32(load32(mem, uint64(uint32(v3))+224))
-									v2 = t173
+									t176 := int32(load32(mem, uint64(uint32(v3))+224))
+									v2 = t176
 									if v2 == 0 {
-										goto l104
+										goto l105
 									}
-									t174 := int32(load32(mem, uint64(uint32(v3))+228))
-									v9 = t174
-									t175 := int32(load32(mem, uint32(v9+i32(-4))))
-									v1 = t175
+									t177 := int32(load32(mem, uint64(uint32(v3))+228))
+									v9 = t177
+									t178 := int32(load32(mem, uint32(v9+i32(-4))))
+									v1 = t178
 									v8 = v1 & i32(-8)
-									t176 := v8
+									t179 := v8
 									v1 = v1 & i32(3)
-									p177 := i32(8)
+									p180 := i32(8)
 									if v1 != 0 {
-										p177 = i32(4)
+										p180 = i32(4)
 									}
 									v2 = v2 << 3
-									if uint32(t176) < uint32(p177+v2) {
+									if uint32(t179) < uint32(p180+v2) {
 										m.fn11(i32(132484), i32(46), i32(132532))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v1 == 0 {
-										goto l106
+										goto l107
 									}
 									if uint32(v8) > uint32(v2+i32(39)) {
 										m.fn11(i32(132548), i32(46), i32(132596))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l106:
+								l107:
 									m.fn9(v9)
 									mem = m.memory
 								}
-							l104:
+							l105:
 								switch v15 {
 								case 1:
 									if v17 == 0 {
-										goto l110
-									}
-									t284 := int32(load32(mem, uint64(uint32(v4))+4))
-									t285 := int32(load32(mem, uint64(uint32(v4))+8))
-									t286 := m.fn60(t284, t285)
-									mem = m.memory
-									if t286 != 0 {
-										goto l110
+										goto l111
 									}
 									t287 := int32(load32(mem, uint64(uint32(v4))+4))
 									t288 := int32(load32(mem, uint64(uint32(v4))+8))
-									m.fn161(v0, t287, t288)
+									t289 := m.fn60(t287, t288)
 									mem = m.memory
-									goto l190
+									if t289 != 0 {
+										goto l111
+									}
+									t290 := int32(load32(mem, uint64(uint32(v4))+4))
+									t291 := int32(load32(mem, uint64(uint32(v4))+8))
+									m.fn161(v0, t290, t291)
+									mem = m.memory
+									goto l191
 								default:
-									goto l110
+									goto l111
 								case 0:
-									t178 := int32(load32(mem, uint64(uint32(v3))+64))
-									t179 := v3 + i32(224)
-									v13 = t178
-									t180 := int32(load32(mem, uint64(uint32(v3))+68))
-									t181 := v13
-									v20 = t180
-									m.fn165(t179, t181, v20)
+									t181 := int32(load32(mem, uint64(uint32(v3))+64))
+									t182 := v3 + i32(224)
+									v13 = t181
+									t183 := int32(load32(mem, uint64(uint32(v3))+68))
+									t184 := v13
+									v20 = t183
+									m.fn165(t182, t184, v20)
 									mem = m.memory
 									v11 = i32(0)
 									store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 									store64(mem, uint64(uint32(v3))+136, uint64(i64(0x400000000)))
 									v21 = i32(-1)
-									t182 := int32(load32(mem, uint64(uint32(v3))+232))
-									v27 = t182
-									t183 := int32(load32(mem, uint64(uint32(v3))+228))
-									v24 = t183
+									t185 := int32(load32(mem, uint64(uint32(v3))+232))
+									v27 = t185
+									t186 := int32(load32(mem, uint64(uint32(v3))+228))
+									v24 = t186
 									v17 = i32(4)
 									v6 = i32(0)
 									v9 = i32(1)
 									{
-									l147:
+									l148:
 										v16 = v11 << 3
 										{
-										l142:
+										l143:
 											{
-												var p184 int32
+												var p187 int32
 												if v5 == i32(1) {
-													p184 = 1
+													p187 = 1
 												}
-												v14 = p184
+												v14 = p187
 												{
 													{
-													l126:
+													l127:
 														if v9&i32(1) != 0 {
-															goto l111
+															goto l112
 														}
 														{
 															if v7 == 0 {
-																goto l112
+																goto l113
 															}
 															if v7 == v12 {
-																goto l112
+																goto l113
 															}
-															t185 := int32(load32(mem, uint32(v7)))
-															v9 = t185
-															t186 := int32(load32(mem, uint64(uint32(v7))+4))
-															v14 = t186
+															t188 := int32(load32(mem, uint32(v7)))
+															v9 = t188
+															t189 := int32(load32(mem, uint64(uint32(v7))+4))
+															v14 = t189
 															v7 = v7 + i32(8)
-															goto l113
+															goto l114
 														}
-													l112:
+													l113:
 														if v14&i32(1) != 0 {
-															goto l111
+															goto l112
 														}
 														v5 = i32(1)
 														v7 = i32(0)
 														v9 = v1
 														v14 = v2
-														goto l113
-													l111:
+														goto l114
+													l112:
 														if v6 == i32(7348) {
-															goto l114
+															goto l115
 														}
-													l127:
+													l128:
 														{
 															v12 = v6
 															v6 = v12 + i32(44)
-															t187 := int32(load32(mem, uint64(uint32(v12))+51564))
-															v1 = t187
+															t190 := int32(load32(mem, uint64(uint32(v12))+51564))
+															v1 = t190
 															{
 																{
-																	t188 := int32(load32(mem, uint64(uint32(v12))+51568))
-																	v7 = t188
+																	t191 := int32(load32(mem, uint64(uint32(v12))+51568))
+																	v7 = t191
 																	if uint32(v7) > uint32(i32(7)) {
 																		v9 = (v1 + i32(3)) & i32(-4)
 																		if v9 == v1 {
-																			goto l118
+																			goto l119
 																		}
 																		v2 = v9 - v1
 																		v8 = v1 - v9
 																		v9 = v1
-																	l120:
+																	l121:
 																		{
-																			t189 := int32(mem[uint32(v9)])
-																			if t189 == i32(64) {
-																				goto l119
+																			t192 := int32(mem[uint32(v9)])
+																			if t192 == i32(64) {
+																				goto l120
 																			}
 																			v9 = v9 + i32(1)
 																			v8 = v8 + i32(1)
 																			if v8 != 0 {
-																				goto l120
+																				goto l121
 																			}
 																		}
-																		t190 := v2
+																		t193 := v2
 																		v14 = v7 + i32(-8)
-																		if uint32(t190) > uint32(v14) {
-																			goto l121
+																		if uint32(t193) > uint32(v14) {
+																			goto l122
 																		}
-																		goto l123
+																		goto l124
 																	}
 																	if v7 != 0 {
-																		t191 := int32(mem[uint32(v1)])
-																		if t191 == i32(64) {
-																			goto l119
+																		t194 := int32(mem[uint32(v1)])
+																		if t194 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(1)
 																		if v7 == i32(1) {
-																			goto l117
+																			goto l118
 																		}
-																		t192 := int32(mem[uint64(uint32(v1))+1])
-																		if t192 == i32(64) {
-																			goto l119
+																		t195 := int32(mem[uint64(uint32(v1))+1])
+																		if t195 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(2)
 																		if v7 == i32(2) {
-																			goto l117
+																			goto l118
 																		}
-																		t193 := int32(mem[uint64(uint32(v1))+2])
-																		if t193 == i32(64) {
-																			goto l119
+																		t196 := int32(mem[uint64(uint32(v1))+2])
+																		if t196 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(3)
 																		if v7 == i32(3) {
-																			goto l117
+																			goto l118
 																		}
-																		t194 := int32(mem[uint64(uint32(v1))+3])
-																		if t194 == i32(64) {
-																			goto l119
+																		t197 := int32(mem[uint64(uint32(v1))+3])
+																		if t197 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(4)
 																		if v7 == i32(4) {
-																			goto l117
+																			goto l118
 																		}
-																		t195 := int32(mem[uint64(uint32(v1))+4])
-																		if t195 == i32(64) {
-																			goto l119
+																		t198 := int32(mem[uint64(uint32(v1))+4])
+																		if t198 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(5)
 																		if v7 == i32(5) {
-																			goto l117
+																			goto l118
 																		}
-																		t196 := int32(mem[uint64(uint32(v1))+5])
-																		if t196 == i32(64) {
-																			goto l119
+																		t199 := int32(mem[uint64(uint32(v1))+5])
+																		if t199 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(6)
 																		if v7 == i32(6) {
-																			goto l117
+																			goto l118
 																		}
-																		t197 := int32(mem[uint64(uint32(v1))+6])
-																		if t197 == i32(64) {
-																			goto l119
+																		t200 := int32(mem[uint64(uint32(v1))+6])
+																		if t200 == i32(64) {
+																			goto l120
 																		}
 																		v2 = i32(7)
-																		goto l117
+																		goto l118
 																	}
 																	v2 = i32(0)
-																	goto l117
+																	goto l118
 																}
-															l118:
+															l119:
 																v14 = v7 + i32(-8)
 																v2 = i32(0)
-															l123:
+															l124:
 																{
 																	v9 = v1 + v2
-																	t198 := int32(load32(mem, uint32(v9)))
-																	v8 = t198
-																	t199 := int32(load32(mem, uint32(v9+i32(4))))
-																	t200 := i32(16843008) - (v8 ^ i32(1077952576)) | v8
-																	v9 = t199
-																	if t200&(i32(16843008)-(v9^i32(1077952576))|v9)&i32(-2139062144) != i32(-2139062144) {
-																		goto l121
+																	t201 := int32(load32(mem, uint32(v9)))
+																	v8 = t201
+																	t202 := int32(load32(mem, uint32(v9+i32(4))))
+																	t203 := i32(16843008) - (v8 ^ i32(1077952576)) | v8
+																	v9 = t202
+																	if t203&(i32(16843008)-(v9^i32(1077952576))|v9)&i32(-2139062144) != i32(-2139062144) {
+																		goto l122
 																	}
 																	v2 = v2 + i32(8)
 																	if uint32(v2) <= uint32(v14) {
-																		goto l123
+																		goto l124
 																	}
 																}
-															l121:
+															l122:
 																if v7 != v2 {
-																	goto l125
+																	goto l126
 																}
 																v2 = v7
-																goto l117
-															l125:
+																goto l118
+															l126:
 																{
-																	t201 := int32(mem[uint32(v1+v2)])
-																	if t201 == i32(64) {
-																		goto l119
+																	t204 := int32(mem[uint32(v1+v2)])
+																	if t204 == i32(64) {
+																		goto l120
 																	}
-																	t202 := v7
+																	t205 := v7
 																	v2 = v2 + i32(1)
-																	if t202 != v2 {
-																		goto l125
+																	if t205 != v2 {
+																		goto l126
 																	}
 																}
 																v2 = v7
-															l117:
+															l118:
 																v8 = v12 + i32(51548)
-																t203 := int32(load32(mem, uint64(uint32(v8))+24))
-																v7 = t203
-																t204 := int32(load32(mem, uint64(uint32(v8))+28))
-																v12 = v7 + t204<<3
+																t206 := int32(load32(mem, uint64(uint32(v8))+24))
+																v7 = t206
+																t207 := int32(load32(mem, uint64(uint32(v8))+28))
+																v12 = v7 + t207<<3
 																v5 = i32(0)
 																v9 = i32(0)
 																v14 = i32(0)
-																goto l126
-															}
-														l119:
-															if v6 != i32(7348) {
 																goto l127
 															}
-															goto l114
+														l120:
+															if v6 != i32(7348) {
+																goto l128
+															}
+															goto l115
 														}
-													l113:
+													l114:
 														if v9 == 0 {
-															goto l114
+															goto l115
 														}
-														t205 := int32(load32(mem, uint64(uint32(v8))+20))
-														v23 = t205
-														t206 := int32(load32(mem, uint64(uint32(v8))+16))
-														v25 = t206
+														t208 := int32(load32(mem, uint64(uint32(v8))+20))
+														v23 = t208
+														t209 := int32(load32(mem, uint64(uint32(v8))+16))
+														v25 = t209
 														m.fn165(v3+i32(176), v9, v14)
 														mem = m.memory
-														t207 := int32(load32(mem, uint64(uint32(v3))+180))
-														t208 := v3 + i32(16)
-														t209 := v24
-														t210 := v27
-														v9 = t207
-														t211 := int32(load32(mem, uint64(uint32(v3))+184))
-														m.fn169(t208, t209, t210, v9, t211)
+														t210 := int32(load32(mem, uint64(uint32(v3))+180))
+														t211 := v3 + i32(16)
+														t212 := v24
+														t213 := v27
+														v9 = t210
+														t214 := int32(load32(mem, uint64(uint32(v3))+184))
+														m.fn169(t211, t212, t213, v9, t214)
 														mem = m.memory
-														t212 := int32(load32(mem, uint64(uint32(v3))+16))
-														if t212&i32(1) == 0 {
+														t215 := int32(load32(mem, uint64(uint32(v3))+16))
+														if t215&i32(1) == 0 {
 															{
-																t222 := int32(load32(mem, uint64(uint32(v3))+176))
-																v14 = t222
+																t225 := int32(load32(mem, uint64(uint32(v3))+176))
+																v14 = t225
 																if v14 == 0 {
-																	goto l138
+																	goto l139
 																}
-																t223 := int32(load32(mem, uint32(v9+i32(-4))))
-																v23 = t223
+																t226 := int32(load32(mem, uint32(v9+i32(-4))))
+																v23 = t226
 																v25 = v23 & i32(-8)
-																t224 := v25
+																t227 := v25
 																v23 = v23 & i32(3)
-																p225 := i32(8)
+																p228 := i32(8)
 																if v23 != 0 {
-																	p225 = i32(4)
+																	p228 = i32(4)
 																}
-																if uint32(t224) < uint32(p225+v14) {
+																if uint32(t227) < uint32(p228+v14) {
 																	m.fn11(i32(132484), i32(46), i32(132532))
 																	mem = m.memory
 																	panic("unreachable")
 																}
 																if v23 == 0 {
-																	goto l140
+																	goto l141
 																}
 																if uint32(v25) > uint32(v14+i32(39)) {
 																	m.fn11(i32(132548), i32(46), i32(132596))
 																	mem = m.memory
 																	panic("unreachable")
 																}
-															l140:
+															l141:
 																m.fn9(v9)
 																mem = m.memory
 															}
-														l138:
+														l139:
 															v9 = i32(0)
-															goto l142
+															goto l143
 														}
-														t213 := int32(load32(mem, uint64(uint32(v3))+20))
-														v14 = t213
+														t216 := int32(load32(mem, uint64(uint32(v3))+20))
+														v14 = t216
 														{
-															t214 := int32(load32(mem, uint64(uint32(v3))+176))
-															v22 = t214
+															t217 := int32(load32(mem, uint64(uint32(v3))+176))
+															v22 = t217
 															if v22 == 0 {
-																goto l129
+																goto l130
 															}
 															m.fn22(v9, v22, i32(1))
 															mem = m.memory
 														}
-													l129:
+													l130:
 														if uint32(v14) >= uint32(v21) {
-															goto l130
+															goto l131
 														}
 														v11 = i32(0)
 														store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 														v21 = v14
-														goto l131
+														goto l132
 													}
-												l114:
-													t215 := int32(load32(mem, uint64(uint32(v3))+140))
-													v24 = t215
-													t216 := int32(load32(mem, uint64(uint32(v3))+136))
-													v27 = t216
+												l115:
+													t218 := int32(load32(mem, uint64(uint32(v3))+140))
+													v24 = t218
+													t219 := int32(load32(mem, uint64(uint32(v3))+136))
+													v27 = t219
 													{
-														t217 := int32(load32(mem, uint64(uint32(v3))+224))
-														v2 = t217
+														t220 := int32(load32(mem, uint64(uint32(v3))+224))
+														v2 = t220
 														if v2 == 0 {
-															goto l132
+															goto l133
 														}
-														t218 := int32(load32(mem, uint64(uint32(v3))+228))
-														v9 = t218
-														t219 := int32(load32(mem, uint32(v9+i32(-4))))
-														v1 = t219
+														t221 := int32(load32(mem, uint64(uint32(v3))+228))
+														v9 = t221
+														t222 := int32(load32(mem, uint32(v9+i32(-4))))
+														v1 = t222
 														v8 = v1 & i32(-8)
-														t220 := v8
+														t223 := v8
 														v1 = v1 & i32(3)
-														p221 := i32(8)
+														p224 := i32(8)
 														if v1 != 0 {
-															p221 = i32(4)
+															p224 = i32(4)
 														}
-														if uint32(t220) < uint32(p221+v2) {
+														if uint32(t223) < uint32(p224+v2) {
 															m.fn11(i32(132484), i32(46), i32(132532))
 															mem = m.memory
 															panic("unreachable")
 														}
 														if v1 == 0 {
-															goto l134
+															goto l135
 														}
 														if uint32(v8) > uint32(v2+i32(39)) {
 															m.fn11(i32(132548), i32(46), i32(132596))
 															mem = m.memory
 															panic("unreachable")
 														}
-													l134:
+													l135:
 														m.fn9(v9)
 														mem = m.memory
 													}
-												l132:
+												l133:
 													if v11 == 0 {
 														m.fn165(v3+i32(224), v13, v20)
 														mem = m.memory
 														v11 = i32(0)
 														store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 														store64(mem, uint64(uint32(v3))+136, uint64(i64(0x400000000)))
-														t232 := int32(load32(mem, uint64(uint32(v3))+232))
-														v20 = t232
-														t233 := int32(load32(mem, uint64(uint32(v3))+228))
-														v21 = t233
+														t235 := int32(load32(mem, uint64(uint32(v3))+232))
+														v20 = t235
+														t236 := int32(load32(mem, uint64(uint32(v3))+228))
+														v21 = t236
 														v17 = i32(4)
 														v16 = i32(-1)
 														v13 = i32(0)
-													l175:
+													l176:
 														{
 															v2 = v13
 															v13 = v2 + i32(44)
-															t234 := int32(load32(mem, uint64(uint32(v2))+51564))
-															v12 = t234
+															t237 := int32(load32(mem, uint64(uint32(v2))+51564))
+															v12 = t237
 															{
-																t235 := int32(load32(mem, uint64(uint32(v2))+51568))
-																v6 = t235
+																t238 := int32(load32(mem, uint64(uint32(v2))+51568))
+																v6 = t238
 																if uint32(v6) > uint32(i32(7)) {
-																	goto l148
+																	goto l149
 																}
 																if v6 == 0 {
-																	goto l149
-																}
-																t236 := int32(mem[uint32(v12)])
-																if t236 == i32(64) {
 																	goto l150
+																}
+																t239 := int32(mem[uint32(v12)])
+																if t239 == i32(64) {
+																	goto l151
 																}
 																if v6 == i32(1) {
-																	goto l149
-																}
-																t237 := int32(mem[uint64(uint32(v12))+1])
-																if t237 == i32(64) {
 																	goto l150
+																}
+																t240 := int32(mem[uint64(uint32(v12))+1])
+																if t240 == i32(64) {
+																	goto l151
 																}
 																if v6 == i32(2) {
-																	goto l149
-																}
-																t238 := int32(mem[uint64(uint32(v12))+2])
-																if t238 == i32(64) {
 																	goto l150
+																}
+																t241 := int32(mem[uint64(uint32(v12))+2])
+																if t241 == i32(64) {
+																	goto l151
 																}
 																if v6 == i32(3) {
-																	goto l149
-																}
-																t239 := int32(mem[uint64(uint32(v12))+3])
-																if t239 == i32(64) {
 																	goto l150
+																}
+																t242 := int32(mem[uint64(uint32(v12))+3])
+																if t242 == i32(64) {
+																	goto l151
 																}
 																if v6 == i32(4) {
-																	goto l149
-																}
-																t240 := int32(mem[uint64(uint32(v12))+4])
-																if t240 == i32(64) {
 																	goto l150
+																}
+																t243 := int32(mem[uint64(uint32(v12))+4])
+																if t243 == i32(64) {
+																	goto l151
 																}
 																if v6 == i32(5) {
-																	goto l149
-																}
-																t241 := int32(mem[uint64(uint32(v12))+5])
-																if t241 == i32(64) {
 																	goto l150
 																}
+																t244 := int32(mem[uint64(uint32(v12))+5])
+																if t244 == i32(64) {
+																	goto l151
+																}
 																if v6 == i32(6) {
-																	goto l149
+																	goto l150
 																}
-																t242 := int32(mem[uint64(uint32(v12))+6])
-																if t242 != i32(64) {
-																	goto l149
+																t245 := int32(mem[uint64(uint32(v12))+6])
+																if t245 != i32(64) {
+																	goto l150
 																}
-																goto l150
+																goto l151
 															}
-														l148:
+														l149:
 															{
 																v1 = (v12 + i32(3)) & i32(-4)
 																if v1 == v12 {
-																	goto l151
+																	goto l152
 																}
 																v2 = v1 - v12
 																v9 = v12 - v1
 																v1 = v12
-															l152:
+															l153:
 																{
-																	t243 := int32(mem[uint32(v1)])
-																	if t243 == i32(64) {
-																		goto l150
+																	t246 := int32(mem[uint32(v1)])
+																	if t246 == i32(64) {
+																		goto l151
 																	}
 																	v1 = v1 + i32(1)
 																	v9 = v9 + i32(1)
 																	if v9 != 0 {
-																		goto l152
+																		goto l153
 																	}
 																}
-																t244 := v2
+																t247 := v2
 																v8 = v6 + i32(-8)
-																if uint32(t244) > uint32(v8) {
-																	goto l153
+																if uint32(t247) > uint32(v8) {
+																	goto l154
 																}
-																goto l155
+																goto l156
 															}
-														l151:
+														l152:
 															v8 = v6 + i32(-8)
 															v2 = i32(0)
-														l155:
+														l156:
 															{
 																v1 = v12 + v2
-																t245 := int32(load32(mem, uint32(v1)))
-																v9 = t245
-																t246 := int32(load32(mem, uint32(v1+i32(4))))
-																t247 := i32(16843008) - (v9 ^ i32(1077952576)) | v9
-																v1 = t246
-																if t247&(i32(16843008)-(v1^i32(1077952576))|v1)&i32(-2139062144) != i32(-2139062144) {
-																	goto l153
+																t248 := int32(load32(mem, uint32(v1)))
+																v9 = t248
+																t249 := int32(load32(mem, uint32(v1+i32(4))))
+																t250 := i32(16843008) - (v9 ^ i32(1077952576)) | v9
+																v1 = t249
+																if t250&(i32(16843008)-(v1^i32(1077952576))|v1)&i32(-2139062144) != i32(-2139062144) {
+																	goto l154
 																}
 																v2 = v2 + i32(8)
 																if uint32(v2) <= uint32(v8) {
-																	goto l155
+																	goto l156
 																}
 															}
-														l153:
+														l154:
 															if v6 == v2 {
-																goto l149
+																goto l150
 															}
 															v1 = v6 - v2
 															v2 = v12 + v2
-														l156:
+														l157:
 															{
-																t248 := int32(mem[uint32(v2)])
-																if t248 == i32(64) {
-																	goto l150
+																t251 := int32(mem[uint32(v2)])
+																if t251 == i32(64) {
+																	goto l151
 																}
 																v2 = v2 + i32(1)
 																v1 = v1 + i32(-1)
 																if v1 != 0 {
-																	goto l156
+																	goto l157
 																}
 															}
-														l149:
+														l150:
 															v14 = i32(0)
-														l174:
+														l175:
 															v9 = v12 + v14
 															v5 = v6 - v14
 															if uint32(v5) < uint32(i32(8)) {
 																if v6 == v14 {
-																	goto l150
+																	goto l151
 																}
 																{
-																	t255 := int32(mem[uint32(v9)])
-																	if t255 != i32(58) {
+																	t258 := int32(mem[uint32(v9)])
+																	if t258 != i32(58) {
 																		if v5 == i32(1) {
-																			goto l150
+																			goto l151
 																		}
 																		{
-																			t256 := int32(mem[uint64(uint32(v9))+1])
-																			if t256 != i32(58) {
+																			t259 := int32(mem[uint64(uint32(v9))+1])
+																			if t259 != i32(58) {
 																				if v5 == i32(2) {
-																					goto l150
+																					goto l151
 																				}
 																				{
-																					t257 := int32(mem[uint64(uint32(v9))+2])
-																					if t257 != i32(58) {
+																					t260 := int32(mem[uint64(uint32(v9))+2])
+																					if t260 != i32(58) {
 																						if v5 == i32(3) {
-																							goto l150
+																							goto l151
 																						}
 																						{
-																							t258 := int32(mem[uint64(uint32(v9))+3])
-																							if t258 != i32(58) {
+																							t261 := int32(mem[uint64(uint32(v9))+3])
+																							if t261 != i32(58) {
 																								if v5 == i32(4) {
-																									goto l150
+																									goto l151
 																								}
 																								{
-																									t259 := int32(mem[uint64(uint32(v9))+4])
-																									if t259 != i32(58) {
+																									t262 := int32(mem[uint64(uint32(v9))+4])
+																									if t262 != i32(58) {
 																										if v5 == i32(5) {
-																											goto l150
+																											goto l151
 																										}
 																										{
-																											t260 := int32(mem[uint64(uint32(v9))+5])
-																											if t260 != i32(58) {
+																											t263 := int32(mem[uint64(uint32(v9))+5])
+																											if t263 != i32(58) {
 																												if v5 == i32(6) {
-																													goto l150
+																													goto l151
 																												}
-																												t261 := int32(mem[uint64(uint32(v9))+6])
-																												if t261 != i32(58) {
-																													goto l150
+																												t264 := int32(mem[uint64(uint32(v9))+6])
+																												if t264 != i32(58) {
+																													goto l151
 																												}
 																												v1 = i32(6)
-																												goto l159
+																												goto l160
 																											}
 																											v1 = i32(5)
-																											goto l159
+																											goto l160
 																										}
 																									}
 																									v1 = i32(4)
-																									goto l159
+																									goto l160
 																								}
 																							}
 																							v1 = i32(3)
-																							goto l159
+																							goto l160
 																						}
 																					}
 																					v1 = i32(2)
-																					goto l159
+																					goto l160
 																				}
 																			}
 																			v1 = i32(1)
-																			goto l159
+																			goto l160
 																		}
 																	}
 																	v1 = i32(0)
-																	goto l159
+																	goto l160
 																}
 															}
 															{
 																v2 = (v9 + i32(3)) & i32(-4)
 																if v2 == v9 {
-																	goto l158
+																	goto l159
 																}
 																v2 = v2 - v9
 																v1 = i32(0)
-															l160:
+															l161:
 																{
-																	t249 := int32(mem[uint32(v9+v1)])
-																	if t249 == i32(58) {
-																		goto l159
-																	}
-																	t250 := v2
-																	v1 = v1 + i32(1)
-																	if t250 != v1 {
+																	t252 := int32(mem[uint32(v9+v1)])
+																	if t252 == i32(58) {
 																		goto l160
 																	}
+																	t253 := v2
+																	v1 = v1 + i32(1)
+																	if t253 != v1 {
+																		goto l161
+																	}
 																}
-																t251 := v2
+																t254 := v2
 																v7 = v5 + i32(-8)
-																if uint32(t251) <= uint32(v7) {
-																	goto l163
+																if uint32(t254) <= uint32(v7) {
+																	goto l164
 																}
-																goto l162
+																goto l163
 															}
-														l158:
+														l159:
 															v7 = v5 + i32(-8)
 															v2 = i32(0)
-														l163:
+														l164:
 															{
 																v1 = v9 + v2
-																t252 := int32(load32(mem, uint32(v1)))
-																v8 = t252
-																t253 := int32(load32(mem, uint32(v1+i32(4))))
-																t254 := i32(16843008) - (v8 ^ i32(976894522)) | v8
-																v1 = t253
-																if t254&(i32(16843008)-(v1^i32(976894522))|v1)&i32(-2139062144) != i32(-2139062144) {
-																	goto l162
+																t255 := int32(load32(mem, uint32(v1)))
+																v8 = t255
+																t256 := int32(load32(mem, uint32(v1+i32(4))))
+																t257 := i32(16843008) - (v8 ^ i32(976894522)) | v8
+																v1 = t256
+																if t257&(i32(16843008)-(v1^i32(976894522))|v1)&i32(-2139062144) != i32(-2139062144) {
+																	goto l163
 																}
 																v2 = v2 + i32(8)
 																if uint32(v2) <= uint32(v7) {
-																	goto l163
+																	goto l164
 																}
-																goto l162
+																goto l163
 															}
-														l162:
+														l163:
 															if v5 == v2 {
-																goto l150
+																goto l151
 															}
 															v8 = v9 + v2
 															v7 = v6 - v2 - v14
 															v1 = i32(0)
-														l171:
+														l172:
 															{
-																t262 := int32(mem[uint32(v8+v1)])
-																if t262 == i32(58) {
-																	goto l170
-																}
-																t263 := v7
-																v1 = v1 + i32(1)
-																if t263 != v1 {
+																t265 := int32(mem[uint32(v8+v1)])
+																if t265 == i32(58) {
 																	goto l171
 																}
-																goto l150
+																t266 := v7
+																v1 = v1 + i32(1)
+																if t266 != v1 {
+																	goto l172
+																}
+																goto l151
 															}
-														l170:
+														l171:
 															v1 = v1 + v2
-														l159:
+														l160:
 															v2 = v1 + v14
 															v14 = v2 + i32(1)
 															{
 																if uint32(v2) >= uint32(v6) {
-																	goto l172
+																	goto l173
 																}
-																t264 := int32(mem[uint32(v9+v1)])
-																if t264 == i32(58) {
+																t267 := int32(mem[uint32(v9+v1)])
+																if t267 == i32(58) {
 																	m.fn165(v3+i32(176), v12+v14, v6-v14)
 																	mem = m.memory
-																	t265 := int32(load32(mem, uint64(uint32(v3))+180))
-																	t266 := v3 + i32(8)
-																	t267 := v21
-																	t268 := v20
-																	v2 = t265
-																	t269 := int32(load32(mem, uint64(uint32(v3))+184))
-																	m.fn169(t266, t267, t268, v2, t269)
+																	t268 := int32(load32(mem, uint64(uint32(v3))+180))
+																	t269 := v3 + i32(8)
+																	t270 := v21
+																	t271 := v20
+																	v2 = t268
+																	t272 := int32(load32(mem, uint64(uint32(v3))+184))
+																	m.fn169(t269, t270, t271, v2, t272)
 																	mem = m.memory
 																	{
-																		t270 := int32(load32(mem, uint64(uint32(v3))+8))
-																		if t270&i32(1) != 0 {
-																			t275 := int32(load32(mem, uint64(uint32(v3))+12))
-																			v1 = t275
+																		t273 := int32(load32(mem, uint64(uint32(v3))+8))
+																		if t273&i32(1) != 0 {
+																			t278 := int32(load32(mem, uint64(uint32(v3))+12))
+																			v1 = t278
 																			{
-																				t276 := int32(load32(mem, uint64(uint32(v3))+176))
-																				v9 = t276
+																				t279 := int32(load32(mem, uint64(uint32(v3))+176))
+																				v9 = t279
 																				if v9 == 0 {
-																					goto l182
+																					goto l183
 																				}
 																				m.fn22(v2, v9, i32(1))
 																				mem = m.memory
 																			}
-																		l182:
+																		l183:
 																			{
 																				if uint32(v1) >= uint32(v16) {
-																					goto l183
+																					goto l184
 																				}
 																				v11 = i32(0)
 																				store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 																				v16 = v1
-																				goto l184
-																			l183:
+																				goto l185
+																			l184:
 																				if v1 != v16 {
-																					goto l185
-																				}
-																				if uint32(v11) > uint32(i32(3)) {
-																					goto l185
-																				}
-																				if v11 != 0 {
 																					goto l186
 																				}
+																				if uint32(v11) > uint32(i32(3)) {
+																					goto l186
+																				}
+																				if v11 != 0 {
+																					goto l187
+																				}
 																				v11 = i32(0)
-																				goto l184
-																			l186:
+																				goto l185
+																			l187:
 																				v9 = v11 << 3
 																				v2 = i32(0)
-																			l188:
+																			l189:
 																				{
 																					{
 																						v1 = v17 + v2
-																						t277 := int32(load32(mem, uint32(v1+i32(4))))
-																						if t277 != v6 {
-																							goto l187
+																						t280 := int32(load32(mem, uint32(v1+i32(4))))
+																						if t280 != v6 {
+																							goto l188
 																						}
-																						t278 := int32(load32(mem, uint32(v1)))
-																						t279 := m.fn230(t278, v12, v6)
+																						t281 := int32(load32(mem, uint32(v1)))
+																						t282 := m.fn230(t281, v12, v6)
 																						mem = m.memory
-																						if t279 == 0 {
-																							goto l185
+																						if t282 == 0 {
+																							goto l186
 																						}
 																					}
-																				l187:
-																					t280 := v9
+																				l188:
+																					t283 := v9
 																					v2 = v2 + i32(8)
-																					if t280 != v2 {
-																						goto l188
+																					if t283 != v2 {
+																						goto l189
 																					}
 																				}
-																			l184:
+																			l185:
 																				{
-																					t281 := int32(load32(mem, uint64(uint32(v3))+136))
-																					if v11 != t281 {
-																						goto l189
+																					t284 := int32(load32(mem, uint64(uint32(v3))+136))
+																					if v11 != t284 {
+																						goto l190
 																					}
 																					m.fn166(v3 + i32(136))
 																					mem = m.memory
-																					t282 := int32(load32(mem, uint64(uint32(v3))+140))
-																					v17 = t282
+																					t285 := int32(load32(mem, uint64(uint32(v3))+140))
+																					v17 = t285
 																				}
-																			l189:
+																			l190:
 																				v2 = v17 + v11<<3
 																				store32(mem, uint64(uint32(v2))+4, uint32(v6))
 																				store32(mem, uint32(v2), uint32(v12))
-																				t283 := v3
+																				t286 := v3
 																				v11 = v11 + i32(1)
-																				store32(mem, uint64(uint32(t283))+144, uint32(v11))
+																				store32(mem, uint64(uint32(t286))+144, uint32(v11))
 																			}
-																		l185:
+																		l186:
 																			if v13 != i32(7348) {
-																				goto l175
+																				goto l176
 																			}
-																			goto l176
+																			goto l177
 																		}
 																		{
-																			t271 := int32(load32(mem, uint64(uint32(v3))+176))
-																			v1 = t271
+																			t274 := int32(load32(mem, uint64(uint32(v3))+176))
+																			v1 = t274
 																			if v1 == 0 {
-																				goto l178
+																				goto l179
 																			}
-																			t272 := int32(load32(mem, uint32(v2+i32(-4))))
-																			v9 = t272
+																			t275 := int32(load32(mem, uint32(v2+i32(-4))))
+																			v9 = t275
 																			v8 = v9 & i32(-8)
-																			t273 := v8
+																			t276 := v8
 																			v9 = v9 & i32(3)
-																			p274 := i32(8)
+																			p277 := i32(8)
 																			if v9 != 0 {
-																				p274 = i32(4)
+																				p277 = i32(4)
 																			}
-																			if uint32(t273) < uint32(p274+v1) {
+																			if uint32(t276) < uint32(p277+v1) {
 																				m.fn11(i32(132484), i32(46), i32(132532))
 																				mem = m.memory
 																				panic("unreachable")
 																			}
 																			if v9 == 0 {
-																				goto l180
+																				goto l181
 																			}
 																			if uint32(v8) > uint32(v1+i32(39)) {
 																				m.fn11(i32(132548), i32(46), i32(132596))
 																				mem = m.memory
 																				panic("unreachable")
 																			}
-																		l180:
+																		l181:
 																			m.fn9(v2)
 																			mem = m.memory
 																		}
-																	l178:
+																	l179:
 																		if v13 != i32(7348) {
-																			goto l175
+																			goto l176
 																		}
-																		goto l176
+																		goto l177
 																	}
 																}
 															}
-														l172:
+														l173:
 															if uint32(v6) >= uint32(v14) {
-																goto l174
-															}
-														l150:
-															if v13 != i32(7348) {
 																goto l175
 															}
-															goto l176
+														l151:
+															if v13 != i32(7348) {
+																goto l176
+															}
+															goto l177
 														}
 													}
 													v1 = v27
 													v2 = v24
-													goto l137
+													goto l138
 												}
-											l130:
+											l131:
 												v9 = i32(0)
 												if v14 != v21 {
-													goto l142
-												}
-												if uint32(v11) > uint32(i32(3)) {
-													goto l142
-												}
-												if v11 != 0 {
 													goto l143
 												}
+												if uint32(v11) > uint32(i32(3)) {
+													goto l143
+												}
+												if v11 != 0 {
+													goto l144
+												}
 												v11 = i32(0)
-												goto l131
-											l143:
+												goto l132
+											l144:
 												v22 = v16
 												v14 = v17
-											l145:
+											l146:
 												{
-													t226 := int32(load32(mem, uint32(v14+i32(4))))
-													if t226 != v23 {
-														goto l144
+													t229 := int32(load32(mem, uint32(v14+i32(4))))
+													if t229 != v23 {
+														goto l145
 													}
 													v9 = i32(0)
-													t227 := int32(load32(mem, uint32(v14)))
-													t228 := m.fn230(t227, v25, v23)
+													t230 := int32(load32(mem, uint32(v14)))
+													t231 := m.fn230(t230, v25, v23)
 													mem = m.memory
-													if t228 == 0 {
-														goto l142
+													if t231 == 0 {
+														goto l143
 													}
 												}
-											l144:
+											l145:
 												v14 = v14 + i32(8)
 												v22 = v22 + i32(-8)
 												if v22 != 0 {
-													goto l145
+													goto l146
 												}
-											l131:
+											l132:
 											}
 											{
-												t229 := int32(load32(mem, uint64(uint32(v3))+136))
-												if v11 != t229 {
-													goto l146
+												t232 := int32(load32(mem, uint64(uint32(v3))+136))
+												if v11 != t232 {
+													goto l147
 												}
 												m.fn166(v3 + i32(136))
 												mem = m.memory
-												t230 := int32(load32(mem, uint64(uint32(v3))+140))
-												v17 = t230
+												t233 := int32(load32(mem, uint64(uint32(v3))+140))
+												v17 = t233
 											}
-										l146:
+										l147:
 											v9 = v17 + v11<<3
 											store32(mem, uint64(uint32(v9))+4, uint32(v23))
 											store32(mem, uint32(v9), uint32(v25))
-											t231 := v3
+											t234 := v3
 											v11 = v11 + i32(1)
-											store32(mem, uint64(uint32(t231))+144, uint32(v11))
+											store32(mem, uint64(uint32(t234))+144, uint32(v11))
 											v9 = i32(0)
-											goto l147
+											goto l148
 										}
 									}
 								}
 							}
-						l110:
+						l111:
 							m.fn170(v0, v4, v15)
 							mem = m.memory
-							goto l190
-						l176:
-							t289 := int32(load32(mem, uint64(uint32(v3))+140))
-							v2 = t289
-							t290 := int32(load32(mem, uint64(uint32(v3))+136))
-							v1 = t290
+							goto l191
+						l177:
+							t292 := int32(load32(mem, uint64(uint32(v3))+140))
+							v2 = t292
+							t293 := int32(load32(mem, uint64(uint32(v3))+136))
+							v1 = t293
 							{
-								t291 := int32(load32(mem, uint64(uint32(v3))+224))
-								v9 = t291
+								t294 := int32(load32(mem, uint64(uint32(v3))+224))
+								v9 = t294
 								if v9 == 0 {
-									goto l191
+									goto l192
 								}
-								t292 := int32(load32(mem, uint64(uint32(v3))+228))
-								v7 = t292
-								t293 := int32(load32(mem, uint32(v7+i32(-4))))
-								v8 = t293
+								t295 := int32(load32(mem, uint64(uint32(v3))+228))
+								v7 = t295
+								t296 := int32(load32(mem, uint32(v7+i32(-4))))
+								v8 = t296
 								v14 = v8 & i32(-8)
-								t294 := v14
+								t297 := v14
 								v8 = v8 & i32(3)
-								p295 := i32(8)
+								p298 := i32(8)
 								if v8 != 0 {
-									p295 = i32(4)
+									p298 = i32(4)
 								}
-								if uint32(t294) < uint32(p295+v9) {
+								if uint32(t297) < uint32(p298+v9) {
 									m.fn11(i32(132484), i32(46), i32(132532))
 									mem = m.memory
 									panic("unreachable")
 								}
 								if v8 == 0 {
-									goto l193
+									goto l194
 								}
 								if uint32(v14) > uint32(v9+i32(39)) {
 									m.fn11(i32(132548), i32(46), i32(132596))
 									mem = m.memory
 									panic("unreachable")
 								}
-							l193:
+							l194:
 								m.fn9(v7)
 								mem = m.memory
 							}
-						l191:
+						l192:
 							if v27 == 0 {
-								goto l137
+								goto l138
 							}
-							t296 := int32(load32(mem, uint32(v24+i32(-4))))
-							v9 = t296
-							v8 = v9 & i32(-8)
-							t297 := v8
-							v9 = v9 & i32(3)
-							p298 := i32(8)
-							if v9 != 0 {
-								p298 = i32(4)
-							}
-							v7 = v27 << 3
-							if uint32(t297) < uint32(p298+v7) {
-								m.fn11(i32(132484), i32(46), i32(132532))
-								mem = m.memory
-								panic("unreachable")
-							}
-							if v9 == 0 {
-								goto l196
-							}
-							if uint32(v8) > uint32(v7+i32(39)) {
-								m.fn11(i32(132548), i32(46), i32(132596))
-								mem = m.memory
-								panic("unreachable")
-							}
-						l196:
-							m.fn9(v24)
-							mem = m.memory
-						}
-					l137:
-						m.fn171(v0, v2, v11)
-						mem = m.memory
-						{
-							if v1 == 0 {
-								goto l198
-							}
-							t299 := int32(load32(mem, uint32(v2+i32(-4))))
+							t299 := int32(load32(mem, uint32(v24+i32(-4))))
 							v9 = t299
 							v8 = v9 & i32(-8)
 							t300 := v8
@@ -21822,217 +21796,251 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 							if v9 != 0 {
 								p301 = i32(4)
 							}
-							v1 = v1 << 3
-							if uint32(t300) < uint32(p301+v1) {
+							v7 = v27 << 3
+							if uint32(t300) < uint32(p301+v7) {
 								m.fn11(i32(132484), i32(46), i32(132532))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v9 == 0 {
-								goto l200
+								goto l197
+							}
+							if uint32(v8) > uint32(v7+i32(39)) {
+								m.fn11(i32(132548), i32(46), i32(132596))
+								mem = m.memory
+								panic("unreachable")
+							}
+						l197:
+							m.fn9(v24)
+							mem = m.memory
+						}
+					l138:
+						m.fn171(v0, v2, v11)
+						mem = m.memory
+						{
+							if v1 == 0 {
+								goto l199
+							}
+							t302 := int32(load32(mem, uint32(v2+i32(-4))))
+							v9 = t302
+							v8 = v9 & i32(-8)
+							t303 := v8
+							v9 = v9 & i32(3)
+							p304 := i32(8)
+							if v9 != 0 {
+								p304 = i32(4)
+							}
+							v1 = v1 << 3
+							if uint32(t303) < uint32(p304+v1) {
+								m.fn11(i32(132484), i32(46), i32(132532))
+								mem = m.memory
+								panic("unreachable")
+							}
+							if v9 == 0 {
+								goto l201
 							}
 							if uint32(v8) > uint32(v1+i32(39)) {
 								m.fn11(i32(132548), i32(46), i32(132596))
 								mem = m.memory
 								panic("unreachable")
 							}
-						l200:
+						l201:
 							m.fn9(v2)
 							mem = m.memory
 						}
-					l198:
+					l199:
 						if v15 == 0 {
-							goto l202
+							goto l203
 						}
-					l190:
+					l191:
 						v2 = v4
-					l207:
+					l208:
 						{
-							t302 := int32(load32(mem, uint32(v2)))
-							v1 = t302
+							t305 := int32(load32(mem, uint32(v2)))
+							v1 = t305
 							if v1 == 0 {
-								goto l203
+								goto l204
 							}
-							t303 := int32(load32(mem, uint32(v2+i32(4))))
-							v8 = t303
-							t304 := int32(load32(mem, uint32(v8+i32(-4))))
-							v9 = t304
+							t306 := int32(load32(mem, uint32(v2+i32(4))))
+							v8 = t306
+							t307 := int32(load32(mem, uint32(v8+i32(-4))))
+							v9 = t307
 							v7 = v9 & i32(-8)
-							t305 := v7
+							t308 := v7
 							v9 = v9 & i32(3)
-							p306 := i32(8)
+							p309 := i32(8)
 							if v9 != 0 {
-								p306 = i32(4)
+								p309 = i32(4)
 							}
-							if uint32(t305) < uint32(p306+v1) {
+							if uint32(t308) < uint32(p309+v1) {
 								m.fn11(i32(132484), i32(46), i32(132532))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v9 == 0 {
-								goto l205
+								goto l206
 							}
 							if uint32(v7) > uint32(v1+i32(39)) {
 								m.fn11(i32(132548), i32(46), i32(132596))
 								mem = m.memory
 								panic("unreachable")
 							}
-						l205:
+						l206:
 							m.fn9(v8)
 							mem = m.memory
 						}
-					l203:
+					l204:
 						v2 = v2 + i32(12)
 						v15 = v15 + i32(-1)
 						if v15 != 0 {
-							goto l207
+							goto l208
 						}
-					l202:
+					l203:
 						if v10 == 0 {
 							goto l40
 						}
-						t307 := int32(load32(mem, uint32(v4+i32(-4))))
-						v2 = t307
+						t310 := int32(load32(mem, uint32(v4+i32(-4))))
+						v2 = t310
 						v1 = v2 & i32(-8)
-						t308 := v1
+						t311 := v1
 						v2 = v2 & i32(3)
-						p309 := i32(8)
+						p312 := i32(8)
 						if v2 != 0 {
-							p309 = i32(4)
+							p312 = i32(4)
 						}
 						v9 = v10 * i32(12)
-						if uint32(t308) < uint32(p309+v9) {
+						if uint32(t311) < uint32(p312+v9) {
 							m.fn11(i32(132484), i32(46), i32(132532))
 							mem = m.memory
 							panic("unreachable")
 						}
 						if v2 == 0 {
-							goto l209
+							goto l210
 						}
 						if uint32(v1) > uint32(v9+i32(39)) {
 							m.fn11(i32(132548), i32(46), i32(132596))
 							mem = m.memory
 							panic("unreachable")
 						}
-					l209:
+					l210:
 						m.fn9(v4)
 						mem = m.memory
 						goto l40
 					}
 				l54:
-					t310 := int32(load32(mem, uint32(v7)))
-					v10 = t310
-					t311 := int32(load32(mem, uint32(v8)))
-					v27 = t311
+					t313 := int32(load32(mem, uint32(v7)))
+					v10 = t313
+					t314 := int32(load32(mem, uint32(v8)))
+					v27 = t314
 					store32(mem, uint64(uint32(v3))+184, uint32(i32(0)))
 					store64(mem, uint64(uint32(v3))+176, uint64(i64(0x100000000)))
 					{
 						{
 							if v10 == 0 {
-								goto l211
+								goto l212
 							}
 							v6 = v27 + v10
 							v12 = i32(80)
 							v8 = i32(0)
 							v5 = i32(1)
 							v2 = v27
-						l227:
+						l228:
 							{
 								{
-									t312 := int32(int8(mem[uint32(v2)]))
-									v1 = t312
+									t315 := int32(int8(mem[uint32(v2)]))
+									v1 = t315
 									if v1 <= i32(-1) {
-										goto l212
+										goto l213
 									}
 									v2 = v2 + i32(1)
 									v1 = v1 & i32(255)
-									goto l213
+									goto l214
 								}
-							l212:
-								t313 := int32(mem[uint64(uint32(v2))+1])
-								v14 = t313 & i32(63)
+							l213:
+								t316 := int32(mem[uint64(uint32(v2))+1])
+								v14 = t316 & i32(63)
 								v7 = v1 & i32(31)
 								if uint32(v1) > uint32(i32(-33)) {
-									goto l214
+									goto l215
 								}
 								v1 = v7<<6 | v14
 								v2 = v2 + i32(2)
-								goto l213
-							l214:
-								t314 := int32(mem[uint64(uint32(v2))+2])
-								v14 = v14<<6 | t314&i32(63)
+								goto l214
+							l215:
+								t317 := int32(mem[uint64(uint32(v2))+2])
+								v14 = v14<<6 | t317&i32(63)
 								if uint32(v1) >= uint32(i32(-16)) {
-									goto l215
+									goto l216
 								}
 								v1 = v14 | v7<<12
 								v2 = v2 + i32(3)
-								goto l213
-							l215:
-								t315 := int32(mem[uint64(uint32(v2))+3])
-								v1 = v14<<6 | t315&i32(63) | v7<<18&i32(0x1c0000)
+								goto l214
+							l216:
+								t318 := int32(mem[uint64(uint32(v2))+3])
+								v1 = v14<<6 | t318&i32(63) | v7<<18&i32(0x1c0000)
 								if v1 == i32(1114112) {
-									goto l216
+									goto l217
 								}
 								v2 = v2 + i32(4)
 							}
-						l213:
+						l214:
 							{
 								if uint32(v1+i32(-48)) < uint32(i32(10)) {
-									goto l217
-								}
-								if uint32(v1&i32(2097119)+i32(-65)) > uint32(i32(25)) {
 									goto l218
 								}
-							l217:
+								if uint32(v1&i32(2097119)+i32(-65)) > uint32(i32(25)) {
+									goto l219
+								}
+							l218:
 								{
 									{
-										p316 := v1
+										p319 := v1
 										if uint32(v1+i32(-65)) < uint32(i32(26)) {
-											p316 = v1 | i32(32)
+											p319 = v1 | i32(32)
 										}
-										v1 = p316
-										var p317 int32
+										v1 = p319
+										var p320 int32
 										if uint32(v1) < uint32(i32(128)) {
-											p317 = 1
+											p320 = 1
 										}
-										v15 = p317
+										v15 = p320
 										if v15 == 0 {
-											goto l219
+											goto l220
 										}
 										v7 = i32(1)
-										goto l220
-									}
-								l219:
-									if uint32(v1) >= uint32(i32(2048)) {
 										goto l221
 									}
-									v7 = i32(2)
-									goto l220
-								l221:
-									p318 := i32(4)
-									if uint32(v1) < uint32(i32(65536)) {
-										p318 = i32(3)
+								l220:
+									if uint32(v1) >= uint32(i32(2048)) {
+										goto l222
 									}
-									v7 = p318
+									v7 = i32(2)
+									goto l221
+								l222:
+									p321 := i32(4)
+									if uint32(v1) < uint32(i32(65536)) {
+										p321 = i32(3)
+									}
+									v7 = p321
 								}
-							l220:
+							l221:
 								v14 = v8
 								{
-									t319 := int32(load32(mem, uint64(uint32(v3))+176))
-									if uint32(v7) <= uint32(t319-v8) {
-										goto l222
+									t322 := int32(load32(mem, uint64(uint32(v3))+176))
+									if uint32(v7) <= uint32(t322-v8) {
+										goto l223
 									}
 									m.fn162(v3+i32(176), v8, v7, i32(1), i32(1))
 									mem = m.memory
-									t320 := int32(load32(mem, uint64(uint32(v3))+180))
-									v5 = t320
-									t321 := int32(load32(mem, uint64(uint32(v3))+184))
-									v14 = t321
+									t323 := int32(load32(mem, uint64(uint32(v3))+180))
+									v5 = t323
+									t324 := int32(load32(mem, uint64(uint32(v3))+184))
+									v14 = t324
 								}
-							l222:
+							l223:
 								v14 = v5 + v14
 								if v15 != 0 {
-									goto l223
+									goto l224
 								}
 								v15 = v1&i32(63) | i32(-128)
 								v13 = int32(uint32(v1) >> 6)
@@ -22044,199 +22052,199 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 										mem[uint64(uint32(v14))+2] = byte(v13)
 										mem[uint64(uint32(v14))+1] = byte(v4&i32(63) | i32(-128))
 										mem[uint32(v14)] = byte(int32(uint32(v1)>>18) | i32(-16))
-										goto l225
+										goto l226
 									}
 									mem[uint64(uint32(v14))+2] = byte(v15)
 									mem[uint64(uint32(v14))+1] = byte(v13)
 									mem[uint32(v14)] = byte(v4 | i32(224))
-									goto l225
+									goto l226
 								}
 								mem[uint64(uint32(v14))+1] = byte(v15)
 								mem[uint32(v14)] = byte(v13 | i32(192))
-								goto l225
-							l223:
+								goto l226
+							l224:
 								mem[uint32(v14)] = byte(v1)
-							l225:
-								t322 := v3
+							l226:
+								t325 := v3
 								v8 = v7 + v8
-								store32(mem, uint64(uint32(t322))+184, uint32(v8))
+								store32(mem, uint64(uint32(t325))+184, uint32(v8))
 								v12 = v12 + i32(-1)
 								if v12 == 0 {
-									goto l216
+									goto l217
 								}
 							}
-						l218:
+						l219:
 							if v2 != v6 {
-								goto l227
+								goto l228
 							}
-						l216:
-							t323 := int32(load32(mem, uint64(uint32(v3))+176))
-							v2 = t323
-							t324 := int32(load32(mem, uint64(uint32(v3))+180))
-							t325 := v3 + i32(32)
-							t326 := v21
-							t327 := v20
-							v7 = t324
-							m.fn169(t325, t326, t327, v7, v8)
+						l217:
+							t326 := int32(load32(mem, uint64(uint32(v3))+176))
+							v2 = t326
+							t327 := int32(load32(mem, uint64(uint32(v3))+180))
+							t328 := v3 + i32(32)
+							t329 := v21
+							t330 := v20
+							v7 = t327
+							m.fn169(t328, t329, t330, v7, v8)
 							mem = m.memory
 							{
-								t328 := int32(load32(mem, uint64(uint32(v3))+32))
-								if t328&i32(1) == 0 {
+								t331 := int32(load32(mem, uint64(uint32(v3))+32))
+								if t331&i32(1) == 0 {
 									v1 = v11
 									if v2 == 0 {
-										goto l233
+										goto l234
 									}
-									t333 := int32(load32(mem, uint32(v7+i32(-4))))
-									v1 = t333
+									t336 := int32(load32(mem, uint32(v7+i32(-4))))
+									v1 = t336
 									v8 = v1 & i32(-8)
-									t334 := v8
+									t337 := v8
 									v1 = v1 & i32(3)
-									p335 := i32(8)
+									p338 := i32(8)
 									if v1 != 0 {
-										p335 = i32(4)
+										p338 = i32(4)
 									}
-									if uint32(t334) < uint32(p335+v2) {
+									if uint32(t337) < uint32(p338+v2) {
 										m.fn11(i32(132484), i32(46), i32(132532))
 										mem = m.memory
 										panic("unreachable")
 									}
 									if v1 == 0 {
-										goto l235
+										goto l236
 									}
 									if uint32(v8) > uint32(v2+i32(39)) {
 										m.fn11(i32(132548), i32(46), i32(132596))
 										mem = m.memory
 										panic("unreachable")
 									}
-								l235:
+								l236:
 									m.fn9(v7)
 									mem = m.memory
 									v1 = v11
-									goto l233
+									goto l234
 								}
-								t329 := int32(load32(mem, uint64(uint32(v3))+36))
-								v8 = t329
+								t332 := int32(load32(mem, uint64(uint32(v3))+36))
+								v8 = t332
 								if v2 == 0 {
-									goto l229
+									goto l230
 								}
-								t330 := int32(load32(mem, uint32(v7+i32(-4))))
-								v1 = t330
+								t333 := int32(load32(mem, uint32(v7+i32(-4))))
+								v1 = t333
 								v14 = v1 & i32(-8)
-								t331 := v14
+								t334 := v14
 								v1 = v1 & i32(3)
-								p332 := i32(8)
+								p335 := i32(8)
 								if v1 != 0 {
-									p332 = i32(4)
+									p335 = i32(4)
 								}
-								if uint32(t331) < uint32(p332+v2) {
+								if uint32(t334) < uint32(p335+v2) {
 									m.fn11(i32(132484), i32(46), i32(132532))
 									mem = m.memory
 									panic("unreachable")
 								}
 								if v1 == 0 {
-									goto l231
+									goto l232
 								}
 								if uint32(v14) > uint32(v2+i32(39)) {
 									m.fn11(i32(132548), i32(46), i32(132596))
 									mem = m.memory
 									panic("unreachable")
 								}
-							l231:
+							l232:
 								m.fn9(v7)
 								mem = m.memory
-								goto l229
+								goto l230
 							}
 						}
-					l211:
+					l212:
 						m.fn169(v3+i32(24), v21, v20, i32(1), i32(0))
 						mem = m.memory
 						v1 = v11
-						t336 := int32(load32(mem, uint64(uint32(v3))+24))
-						if t336 != i32(1) {
-							goto l233
+						t339 := int32(load32(mem, uint64(uint32(v3))+24))
+						if t339 != i32(1) {
+							goto l234
 						}
-						t337 := int32(load32(mem, uint64(uint32(v3))+28))
-						v8 = t337
+						t340 := int32(load32(mem, uint64(uint32(v3))+28))
+						v8 = t340
 					}
-				l229:
+				l230:
 					if uint32(v8) >= uint32(v25) {
-						goto l237
+						goto l238
 					}
 					v23 = i32(0)
 					store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 					v25 = v8
-					goto l238
-				l237:
+					goto l239
+				l238:
 					v1 = v11
 					if v8 != v25 {
-						goto l233
+						goto l234
 					}
 					v1 = v11
 					if uint32(v23) > uint32(i32(3)) {
-						goto l233
+						goto l234
 					}
 					if v23 != 0 {
-						goto l239
+						goto l240
 					}
 					v23 = i32(0)
-					goto l238
-				l239:
+					goto l239
+				l240:
 					v1 = v26
 					v2 = v22
-				l241:
+				l242:
 					{
-						t338 := int32(load32(mem, uint32(v2+i32(4))))
-						if t338 != v10 {
-							goto l240
+						t341 := int32(load32(mem, uint32(v2+i32(4))))
+						if t341 != v10 {
+							goto l241
 						}
-						t339 := int32(load32(mem, uint32(v2)))
-						t340 := m.fn230(t339, v27, v10)
+						t342 := int32(load32(mem, uint32(v2)))
+						t343 := m.fn230(t342, v27, v10)
 						mem = m.memory
-						if t340 != 0 {
-							goto l240
+						if t343 != 0 {
+							goto l241
 						}
 						v1 = v11
-						goto l233
+						goto l234
 					}
-				l240:
+				l241:
 					v2 = v2 + i32(8)
 					v1 = v1 + i32(-8)
 					if v1 != 0 {
-						goto l241
+						goto l242
 					}
-				l238:
+				l239:
 				}
 				{
-					t341 := int32(load32(mem, uint64(uint32(v3))+136))
-					if v23 != t341 {
-						goto l242
+					t344 := int32(load32(mem, uint64(uint32(v3))+136))
+					if v23 != t344 {
+						goto l243
 					}
 					m.fn166(v3 + i32(136))
 					mem = m.memory
-					t342 := int32(load32(mem, uint64(uint32(v3))+140))
-					v22 = t342
+					t345 := int32(load32(mem, uint64(uint32(v3))+140))
+					v22 = t345
 				}
-			l242:
+			l243:
 				v2 = v22 + v23<<3
 				store32(mem, uint64(uint32(v2))+4, uint32(v10))
 				store32(mem, uint32(v2), uint32(v27))
-				t343 := v3
+				t346 := v3
 				v23 = v23 + i32(1)
-				store32(mem, uint64(uint32(t343))+144, uint32(v23))
+				store32(mem, uint64(uint32(t346))+144, uint32(v23))
 				v1 = v11
-				goto l243
+				goto l244
 			}
 		}
 	l45:
 		{
 			if v10 == 0 {
-				goto l244
+				goto l245
 			}
 			m.fn27(v3+i32(56), v10, v13)
 			mem = m.memory
 			{
-				t344 := int32(load32(mem, uint64(uint32(v3))+56))
-				if t344 == 0 {
+				t347 := int32(load32(mem, uint64(uint32(v3))+56))
+				if t347 == 0 {
 					store32(mem, uint64(uint32(v3))+180, uint32(v5))
 					store32(mem, uint64(uint32(v3))+176, uint32(v9))
 					m.fn171(v0, v3+i32(176), i32(1))
@@ -22248,110 +22256,110 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 				v2 = i32(0)
 				{
 					if uint32(v5) < uint32(i32(2)) {
-						goto l246
+						goto l247
 					}
-					t345 := int32(mem[uint32(v9)])
-					t346 := int32(mem[uint32(v9+v5+i32(-1))])
-					v2 = (t345*i32(31) + v5 + t346*i32(7)) & i32(255)
+					t348 := int32(mem[uint32(v9)])
+					t349 := int32(mem[uint32(v9+v5+i32(-1))])
+					v2 = (t348*i32(31) + v5 + t349*i32(7)) & i32(255)
 				}
-			l246:
+			l247:
 				v2 = v2 << 2
-				t347 := int32(load16(mem, uint64(uint32(v2))+91986))
-				v12 = t347
-				t348 := int32(load16(mem, uint64(uint32(v2))+91984))
-				t349 := v12
-				v6 = t348
-				if uint32(t349) < uint32(v6) {
+				t350 := int32(load16(mem, uint64(uint32(v2))+91986))
+				v12 = t350
+				t351 := int32(load16(mem, uint64(uint32(v2))+91984))
+				t352 := v12
+				v6 = t351
+				if uint32(t352) < uint32(v6) {
 					m.fn36(v6, v12, i32(298), i32(93008))
 					mem = m.memory
 					panic("unreachable")
 				}
 				if v6 == v12 {
-					goto l244
+					goto l245
 				}
 				if v17 == 0 {
 					v8 = v12 * i32(88)
 					v1 = v6 * i32(88)
 					v2 = i32(102608)
-				l254:
+				l255:
 					{
 						{
 							v7 = v2 + v1
-							t357 := int32(load32(mem, uint32(v7+i32(52))))
-							if t357 != v5 {
-								goto l252
+							t360 := int32(load32(mem, uint32(v7+i32(52))))
+							if t360 != v5 {
+								goto l253
 							}
-							t358 := int32(load32(mem, uint32(v7+i32(48))))
-							t359 := m.fn230(t358, v9, v5)
+							t361 := int32(load32(mem, uint32(v7+i32(48))))
+							t362 := m.fn230(t361, v9, v5)
 							mem = m.memory
-							if t359 != 0 {
-								goto l252
+							if t362 != 0 {
+								goto l253
 							}
-							t360 := int32(mem[uint32(v7+i32(83))])
-							if t360 != 0 {
+							t363 := int32(mem[uint32(v7+i32(83))])
+							if t363 != 0 {
 								v1 = v2 + v6*i32(88)
 								v2 = v1 + i32(88)
-								goto l255
+								goto l256
 							}
 						}
-					l252:
+					l253:
 						v2 = v2 + i32(88)
-						t361 := v1
+						t364 := v1
 						v8 = v8 + i32(-88)
-						if t361 == v8 {
-							goto l244
+						if t364 == v8 {
+							goto l245
 						}
-						goto l254
+						goto l255
 					}
 				}
 				v8 = v12 * i32(88)
 				v1 = v6 * i32(88)
 				v2 = i32(102608)
-			l251:
+			l252:
 				{
 					{
 						v7 = v2 + v1
-						t350 := int32(load32(mem, uint32(v7+i32(52))))
-						if t350 != v5 {
-							goto l249
-						}
-						t351 := int32(load32(mem, uint32(v7+i32(48))))
-						t352 := m.fn230(t351, v9, v5)
-						mem = m.memory
-						if t352 != 0 {
-							goto l249
-						}
-						t353 := int32(load32(mem, uint32(v7+i32(60))))
-						v14 = t353
-						if v14 == 0 {
-							goto l249
-						}
-						if v14 != v16 {
-							goto l249
-						}
-						t354 := int32(load32(mem, uint32(v7+i32(56))))
-						t355 := m.fn230(t354, v17, v16)
-						mem = m.memory
-						if t355 == 0 {
+						t353 := int32(load32(mem, uint32(v7+i32(52))))
+						if t353 != v5 {
 							goto l250
 						}
+						t354 := int32(load32(mem, uint32(v7+i32(48))))
+						t355 := m.fn230(t354, v9, v5)
+						mem = m.memory
+						if t355 != 0 {
+							goto l250
+						}
+						t356 := int32(load32(mem, uint32(v7+i32(60))))
+						v14 = t356
+						if v14 == 0 {
+							goto l250
+						}
+						if v14 != v16 {
+							goto l250
+						}
+						t357 := int32(load32(mem, uint32(v7+i32(56))))
+						t358 := m.fn230(t357, v17, v16)
+						mem = m.memory
+						if t358 == 0 {
+							goto l251
+						}
 					}
-				l249:
+				l250:
 					v2 = v2 + i32(88)
-					t356 := v1
+					t359 := v1
 					v8 = v8 + i32(-88)
-					if t356 == v8 {
-						goto l244
+					if t359 == v8 {
+						goto l245
 					}
-					goto l251
+					goto l252
 				}
-			l250:
+			l251:
 				v1 = v2 + v6*i32(88)
 				v2 = v1 + i32(88)
-			l255:
-				t362 := m.fn48(i32(16))
+			l256:
+				t365 := m.fn48(i32(16))
 				mem = m.memory
-				v6 = t362
+				v6 = t365
 				if v6 == 0 {
 					m.fn12(i32(4), i32(16))
 					mem = m.memory
@@ -22362,143 +22370,143 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 				store32(mem, uint64(uint32(v3))+184, uint32(i32(1)))
 				store32(mem, uint64(uint32(v3))+180, uint32(v6))
 				store32(mem, uint64(uint32(v3))+176, uint32(i32(4)))
-				t363 := v2
+				t366 := v2
 				v8 = v12*i32(88) + i32(102608)
-				if t363 == v8 {
-					goto l257
-				}
-				if v17 == 0 {
+				if t366 == v8 {
 					goto l258
 				}
+				if v17 == 0 {
+					goto l259
+				}
 				v14 = i32(1)
-			l261:
+			l262:
 				v1 = v2
 				v2 = v1 + i32(88)
 				{
-					t364 := int32(load32(mem, uint32(v1+i32(52))))
-					if t364 != v5 {
-						goto l259
+					t367 := int32(load32(mem, uint32(v1+i32(52))))
+					if t367 != v5 {
+						goto l260
 					}
-					t365 := int32(load32(mem, uint32(v1+i32(48))))
-					t366 := m.fn230(t365, v9, v5)
+					t368 := int32(load32(mem, uint32(v1+i32(48))))
+					t369 := m.fn230(t368, v9, v5)
 					mem = m.memory
-					if t366 != 0 {
-						goto l259
+					if t369 != 0 {
+						goto l260
 					}
-					t367 := int32(load32(mem, uint32(v1+i32(60))))
-					v7 = t367
+					t370 := int32(load32(mem, uint32(v1+i32(60))))
+					v7 = t370
 					if v7 == 0 {
-						goto l259
+						goto l260
 					}
 					if v7 != v16 {
-						goto l259
+						goto l260
 					}
-					t368 := int32(load32(mem, uint32(v1+i32(56))))
-					t369 := m.fn230(t368, v17, v16)
+					t371 := int32(load32(mem, uint32(v1+i32(56))))
+					t372 := m.fn230(t371, v17, v16)
 					mem = m.memory
-					if t369 == 0 {
+					if t372 == 0 {
 						{
-							t370 := int32(load32(mem, uint64(uint32(v3))+176))
-							if v14 != t370 {
-								goto l262
+							t373 := int32(load32(mem, uint64(uint32(v3))+176))
+							if v14 != t373 {
+								goto l263
 							}
 							m.fn162(v3+i32(176), v14, i32(1), i32(4), i32(4))
 							mem = m.memory
-							t371 := int32(load32(mem, uint64(uint32(v3))+180))
-							v6 = t371
+							t374 := int32(load32(mem, uint64(uint32(v3))+180))
+							v6 = t374
 						}
-					l262:
+					l263:
 						store32(mem, uint32(v6+v14<<2), uint32(v1))
-						t372 := v3
+						t375 := v3
 						v14 = v14 + i32(1)
-						store32(mem, uint64(uint32(t372))+184, uint32(v14))
+						store32(mem, uint64(uint32(t375))+184, uint32(v14))
 						if v2 != v8 {
-							goto l261
+							goto l262
 						}
-						goto l257
+						goto l258
 					}
 				}
-			l259:
+			l260:
 				if v2 != v8 {
-					goto l261
+					goto l262
 				}
-				goto l257
+				goto l258
 			}
-		l258:
+		l259:
 			v14 = i32(1)
-		l265:
+		l266:
 			v1 = v2
 			v2 = v1 + i32(88)
 			{
-				t373 := int32(load32(mem, uint32(v1+i32(52))))
-				if t373 != v5 {
-					goto l263
+				t376 := int32(load32(mem, uint32(v1+i32(52))))
+				if t376 != v5 {
+					goto l264
 				}
-				t374 := int32(load32(mem, uint32(v1+i32(48))))
-				t375 := m.fn230(t374, v9, v5)
+				t377 := int32(load32(mem, uint32(v1+i32(48))))
+				t378 := m.fn230(t377, v9, v5)
 				mem = m.memory
-				if t375 != 0 {
-					goto l263
+				if t378 != 0 {
+					goto l264
 				}
-				t376 := int32(mem[uint32(v1+i32(83))])
-				if t376 == 0 {
-					goto l263
+				t379 := int32(mem[uint32(v1+i32(83))])
+				if t379 == 0 {
+					goto l264
 				}
 				{
-					t377 := int32(load32(mem, uint64(uint32(v3))+176))
-					if v14 != t377 {
-						goto l264
+					t380 := int32(load32(mem, uint64(uint32(v3))+176))
+					if v14 != t380 {
+						goto l265
 					}
 					m.fn162(v3+i32(176), v14, i32(1), i32(4), i32(4))
 					mem = m.memory
-					t378 := int32(load32(mem, uint64(uint32(v3))+180))
-					v6 = t378
+					t381 := int32(load32(mem, uint64(uint32(v3))+180))
+					v6 = t381
 				}
-			l264:
+			l265:
 				store32(mem, uint32(v6+v14<<2), uint32(v1))
-				t379 := v3
+				t382 := v3
 				v14 = v14 + i32(1)
-				store32(mem, uint64(uint32(t379))+184, uint32(v14))
+				store32(mem, uint64(uint32(t382))+184, uint32(v14))
 				if v2 == v8 {
-					goto l257
+					goto l258
 				}
-				goto l265
+				goto l266
 			}
-		l263:
+		l264:
 			if v2 != v8 {
-				goto l265
+				goto l266
 			}
-		l257:
-			t380 := int32(load32(mem, uint64(uint32(v3))+176))
-			v27 = t380
-			t381 := int32(load32(mem, uint64(uint32(v3))+180))
-			t382 := v3 + i32(48)
-			v11 = t381
-			t383 := int32(load32(mem, uint32(v11)))
-			v2 = t383
-			t384 := int32(load32(mem, uint32(v2+i32(48))))
-			t385 := int32(load32(mem, uint32(v2+i32(52))))
-			m.fn73(t382, t384, t385)
+		l258:
+			t383 := int32(load32(mem, uint64(uint32(v3))+176))
+			v27 = t383
+			t384 := int32(load32(mem, uint64(uint32(v3))+180))
+			t385 := v3 + i32(48)
+			v11 = t384
+			t386 := int32(load32(mem, uint32(v11)))
+			v2 = t386
+			t387 := int32(load32(mem, uint32(v2+i32(48))))
+			t388 := int32(load32(mem, uint32(v2+i32(52))))
+			m.fn73(t385, t387, t388)
 			mem = m.memory
 			{
-				t386 := int32(load32(mem, uint64(uint32(v3))+48))
-				v2 = t386
+				t389 := int32(load32(mem, uint64(uint32(v3))+48))
+				v2 = t389
 				if v2 == 0 {
-					goto l266
+					goto l267
 				}
-				t387 := int32(load32(mem, uint64(uint32(v3))+52))
-				v1 = t387
+				t390 := int32(load32(mem, uint64(uint32(v3))+52))
+				v1 = t390
 				store32(mem, uint64(uint32(v3))+136, uint32(v2))
 				store32(mem, uint64(uint32(v3))+140, uint32(v1))
 				store64(mem, uint64(uint32(v3))+176, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(136)))))
 				m.fn8(v3+i32(164), i32(35260), v3+i32(176))
 				mem = m.memory
-				goto l267
+				goto l268
 			}
-		l266:
+		l267:
 			store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+164, uint64(i64(0x100000000)))
-		l267:
+		l268:
 			{
 				if uint32(v14) >= uint32(i32(0xaaaaaab)) {
 					m.fn49()
@@ -22510,68 +22518,68 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 				{
 					v2 = v14 * i32(12)
 					if v2 == 0 {
-						goto l269
+						goto l270
 					}
 					v24 = v14
-					t388 := m.fn48(v2)
+					t391 := m.fn48(v2)
 					mem = m.memory
-					v4 = t388
+					v4 = t391
 					if v4 == 0 {
 						m.fn12(i32(4), v2)
 						mem = m.memory
 						panic("unreachable")
 					}
 				}
-			l269:
+			l270:
 				v28 = int64(uint32(i32(3))) << 32
-				t389 := v28
+				t392 := v28
 				v29 = int64(uint32(v3 + i32(224)))
-				v30 = t389 | v29
+				v30 = t392 | v29
 				v31 = v28 | int64(uint32(v3+i32(112)))
 				v8 = v11
 				v2 = v4
 				v12 = v14
-			l276:
+			l277:
 				{
-					t390 := int32(load32(mem, uint32(v8)))
-					v1 = t390
-					t391 := int32(load32(mem, uint64(uint32(v1))+44))
-					v6 = t391
-					t392 := int32(load32(mem, uint64(uint32(v1))+40))
-					v7 = t392
+					t393 := int32(load32(mem, uint32(v8)))
+					v1 = t393
+					t394 := int32(load32(mem, uint64(uint32(v1))+44))
+					v6 = t394
+					t395 := int32(load32(mem, uint64(uint32(v1))+40))
+					v7 = t395
 					{
-						t393 := int32(load32(mem, uint64(uint32(v1))+32))
-						v15 = t393
+						t396 := int32(load32(mem, uint64(uint32(v1))+32))
+						v15 = t396
 						if v15 == 0 {
 							if v7 == 0 {
-								t395 := m.fn48(i32(13))
+								t398 := m.fn48(i32(13))
 								mem = m.memory
-								v1 = t395
+								v1 = t398
 								if v1 == 0 {
 									m.fn12(i32(1), i32(13))
 									mem = m.memory
 									panic("unreachable")
 								}
-								t396 := int64(load64(mem, uint64(uint32(i32(0)))+93029))
-								store64(mem, uint64(uint32(v1))+5, uint64(t396))
-								t397 := int64(load64(mem, uint64(uint32(i32(0)))+93024))
-								store64(mem, uint32(v1), uint64(t397))
+								t399 := int64(load64(mem, uint64(uint32(i32(0)))+93029))
+								store64(mem, uint64(uint32(v1))+5, uint64(t399))
+								t400 := int64(load64(mem, uint64(uint32(i32(0)))+93024))
+								store64(mem, uint32(v1), uint64(t400))
 								store32(mem, uint64(uint32(v3))+144, uint32(i32(13)))
 								store32(mem, uint64(uint32(v3))+140, uint32(v1))
 								store32(mem, uint64(uint32(v3))+136, uint32(i32(13)))
-								goto l273
+								goto l274
 							}
 							store32(mem, uint64(uint32(v3))+228, uint32(v6))
 							store32(mem, uint64(uint32(v3))+224, uint32(v7))
 							store64(mem, uint64(uint32(v3))+176, uint64(v30))
 							m.fn8(v3+i32(136), i32(33248), v3+i32(176))
 							mem = m.memory
-							goto l273
+							goto l274
 						}
-						t394 := int32(load32(mem, uint64(uint32(v1))+36))
-						v1 = t394
+						t397 := int32(load32(mem, uint64(uint32(v1))+36))
+						v1 = t397
 						if v7 == 0 {
-							goto l272
+							goto l273
 						}
 						store32(mem, uint64(uint32(v3))+116, uint32(v1))
 						store32(mem, uint64(uint32(v3))+112, uint32(v15))
@@ -22581,124 +22589,124 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 						store64(mem, uint64(uint32(v3))+176, uint64(v31))
 						m.fn8(v3+i32(136), i32(33233), v3+i32(176))
 						mem = m.memory
-						goto l273
+						goto l274
 					}
-				l272:
+				l273:
 					store32(mem, uint64(uint32(v3))+228, uint32(v1))
 					store32(mem, uint64(uint32(v3))+224, uint32(v15))
 					store64(mem, uint64(uint32(v3))+176, uint64(v30))
 					m.fn8(v3+i32(136), i32(34677), v3+i32(176))
 					mem = m.memory
-				l273:
-					t398 := int32(load32(mem, uint64(uint32(v3))+144))
-					store32(mem, uint64(uint32(v2))+8, uint32(t398))
-					t399 := int64(load64(mem, uint64(uint32(v3))+136))
-					store64(mem, uint32(v2), uint64(t399))
+				l274:
+					t401 := int32(load32(mem, uint64(uint32(v3))+144))
+					store32(mem, uint64(uint32(v2))+8, uint32(t401))
+					t402 := int64(load64(mem, uint64(uint32(v3))+136))
+					store64(mem, uint32(v2), uint64(t402))
 					v8 = v8 + i32(4)
 					v2 = v2 + i32(12)
 					v12 = v12 + i32(-1)
 					if v12 != 0 {
-						goto l276
+						goto l277
 					}
 				}
 				m.fn172(v3+i32(176), v4, v14)
 				mem = m.memory
-				t400 := int32(load32(mem, uint64(uint32(v3))+184))
-				store32(mem, uint64(uint32(v3))+232, uint32(t400))
-				t401 := int64(load64(mem, uint64(uint32(v3))+176))
-				store64(mem, uint64(uint32(v3))+224, uint64(t401))
+				t403 := int32(load32(mem, uint64(uint32(v3))+184))
+				store32(mem, uint64(uint32(v3))+232, uint32(t403))
+				t404 := int64(load64(mem, uint64(uint32(v3))+176))
+				store64(mem, uint64(uint32(v3))+224, uint64(t404))
 				if v17 == 0 {
-					goto l277
+					goto l278
 				}
 				store32(mem, uint64(uint32(v3))+116, uint32(v16))
 				store32(mem, uint64(uint32(v3))+112, uint32(v17))
 				store64(mem, uint64(uint32(v3))+176, uint64(v31))
 				m.fn8(v3+i32(136), i32(32799), v3+i32(176))
 				mem = m.memory
-				goto l278
-			l277:
+				goto l279
+			l278:
 				store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 				store64(mem, uint64(uint32(v3))+136, uint64(i64(0x100000000)))
-			l278:
+			l279:
 				store64(mem, uint64(uint32(v3))+176, uint64(v28|int64(uint32(v3+i32(156)))))
-				t402 := v3
+				t405 := v3
 				v30 = int64(uint32(i32(6))) << 32
-				store64(mem, uint64(uint32(t402))+200, uint64(v30|int64(uint32(v3+i32(164)))))
+				store64(mem, uint64(uint32(t405))+200, uint64(v30|int64(uint32(v3+i32(164)))))
 				store64(mem, uint64(uint32(v3))+192, uint64(v30|v29))
 				store64(mem, uint64(uint32(v3))+184, uint64(v30|int64(uint32(v3+i32(136)))))
 				m.fn8(v3+i32(124), i32(0x8000), v3+i32(176))
 				mem = m.memory
 				{
-					t403 := int32(load32(mem, uint64(uint32(v3))+136))
-					v2 = t403
-					if v2 == 0 {
-						goto l279
-					}
-					t404 := int32(load32(mem, uint64(uint32(v3))+140))
-					m.fn22(t404, v2, i32(1))
-					mem = m.memory
-				}
-			l279:
-				{
-					t405 := int32(load32(mem, uint64(uint32(v3))+224))
-					v2 = t405
+					t406 := int32(load32(mem, uint64(uint32(v3))+136))
+					v2 = t406
 					if v2 == 0 {
 						goto l280
 					}
-					t406 := int32(load32(mem, uint64(uint32(v3))+228))
-					m.fn22(t406, v2, i32(1))
+					t407 := int32(load32(mem, uint64(uint32(v3))+140))
+					m.fn22(t407, v2, i32(1))
 					mem = m.memory
 				}
 			l280:
-				v2 = v4
-			l282:
 				{
-					t407 := int32(load32(mem, uint32(v2)))
-					v1 = t407
-					if v1 == 0 {
+					t408 := int32(load32(mem, uint64(uint32(v3))+224))
+					v2 = t408
+					if v2 == 0 {
 						goto l281
 					}
-					t408 := int32(load32(mem, uint32(v2+i32(4))))
-					m.fn22(t408, v1, i32(1))
+					t409 := int32(load32(mem, uint64(uint32(v3))+228))
+					m.fn22(t409, v2, i32(1))
 					mem = m.memory
 				}
 			l281:
+				v2 = v4
+			l283:
+				{
+					t410 := int32(load32(mem, uint32(v2)))
+					v1 = t410
+					if v1 == 0 {
+						goto l282
+					}
+					t411 := int32(load32(mem, uint32(v2+i32(4))))
+					m.fn22(t411, v1, i32(1))
+					mem = m.memory
+				}
+			l282:
 				v2 = v2 + i32(12)
 				v14 = v14 + i32(-1)
 				if v14 != 0 {
-					goto l282
+					goto l283
 				}
 				m.fn22(v4, v24*i32(12), i32(4))
 				mem = m.memory
 				{
-					t409 := int32(load32(mem, uint64(uint32(v3))+164))
-					v2 = t409
+					t412 := int32(load32(mem, uint64(uint32(v3))+164))
+					v2 = t412
 					if v2 == 0 {
-						goto l283
+						goto l284
 					}
-					t410 := int32(load32(mem, uint64(uint32(v3))+168))
-					m.fn22(t410, v2, i32(1))
+					t413 := int32(load32(mem, uint64(uint32(v3))+168))
+					m.fn22(t413, v2, i32(1))
 					mem = m.memory
 				}
-			l283:
+			l284:
 				if v27 == 0 {
-					goto l284
+					goto l285
 				}
 				m.fn22(v11, v27<<2, i32(4))
 				mem = m.memory
-			l284:
-				t411 := int32(load32(mem, uint64(uint32(v3))+124))
-				if t411 == i32(-0x80000000) {
-					goto l244
+			l285:
+				t414 := int32(load32(mem, uint64(uint32(v3))+124))
+				if t414 == i32(-0x80000000) {
+					goto l245
 				}
-				t412 := int32(load32(mem, uint64(uint32(v3))+132))
-				store32(mem, uint64(uint32(v0))+8, uint32(t412))
-				t413 := int64(load64(mem, uint64(uint32(v3))+124))
-				store64(mem, uint32(v0), uint64(t413))
+				t415 := int32(load32(mem, uint64(uint32(v3))+132))
+				store32(mem, uint64(uint32(v0))+8, uint32(t415))
+				t416 := int64(load64(mem, uint64(uint32(v3))+124))
+				store64(mem, uint32(v0), uint64(t416))
 				goto l40
 			}
 		}
-	l244:
+	l245:
 		store32(mem, uint64(uint32(v3))+156, uint32(v9))
 		store32(mem, uint64(uint32(v3))+160, uint32(v5))
 		store32(mem, uint64(uint32(v3))+120, uint32(i32(0)))
@@ -22706,21 +22714,21 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 		v2 = i32(0)
 		{
 			if uint32(v5) < uint32(i32(2)) {
-				goto l285
+				goto l286
 			}
-			t414 := int32(mem[uint32(v9)])
-			t415 := int32(mem[uint32(v9+v5+i32(-1))])
-			v2 = (t414*i32(31) + v5 + t415*i32(7)) & i32(255)
+			t417 := int32(mem[uint32(v9)])
+			t418 := int32(mem[uint32(v9+v5+i32(-1))])
+			v2 = (t417*i32(31) + v5 + t418*i32(7)) & i32(255)
 		}
-	l285:
+	l286:
 		{
 			v1 = v2 << 2
-			t416 := int32(load16(mem, uint64(uint32(v1))+91986))
-			v2 = t416
-			t417 := int32(load16(mem, uint64(uint32(v1))+91984))
-			t418 := v2
-			v1 = t417
-			if uint32(t418) < uint32(v1) {
+			t419 := int32(load16(mem, uint64(uint32(v1))+91986))
+			v2 = t419
+			t420 := int32(load16(mem, uint64(uint32(v1))+91984))
+			t421 := v2
+			v1 = t420
+			if uint32(t421) < uint32(v1) {
 				m.fn36(v1, v2, i32(298), i32(93008))
 				mem = m.memory
 				panic("unreachable")
@@ -22729,90 +22737,90 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 			v4 = i32(0)
 			{
 				if v1 == v2 {
-					goto l287
+					goto l288
 				}
 				v8 = v2 * i32(88)
 				v1 = v1 * i32(88)
 				v2 = i32(102608)
-			l290:
+			l291:
 				{
 					{
 						v7 = v2 + v1
-						t419 := int32(load32(mem, uint32(v7+i32(52))))
-						if t419 != v5 {
-							goto l288
-						}
-						t420 := int32(load32(mem, uint32(v7+i32(48))))
-						t421 := m.fn230(t420, v9, v5)
-						mem = m.memory
-						if t421 != 0 {
-							goto l288
-						}
-						t422 := int32(load32(mem, uint32(v7+i32(40))))
-						if t422 != 0 {
-							goto l288
-						}
-						t423 := int32(mem[uint32(v7+i32(83))])
-						if t423&i32(1) != 0 {
+						t422 := int32(load32(mem, uint32(v7+i32(52))))
+						if t422 != v5 {
 							goto l289
 						}
+						t423 := int32(load32(mem, uint32(v7+i32(48))))
+						t424 := m.fn230(t423, v9, v5)
+						mem = m.memory
+						if t424 != 0 {
+							goto l289
+						}
+						t425 := int32(load32(mem, uint32(v7+i32(40))))
+						if t425 != 0 {
+							goto l289
+						}
+						t426 := int32(mem[uint32(v7+i32(83))])
+						if t426&i32(1) != 0 {
+							goto l290
+						}
 					}
-				l288:
+				l289:
 					v2 = v2 + i32(88)
-					t424 := v1
+					t427 := v1
 					v8 = v8 + i32(-88)
-					if t424 != v8 {
-						goto l290
-					}
-				}
-				v4 = i32(0)
-				goto l287
-			l289:
-				t425 := int32(load32(mem, uint64(uint32(v7))+72))
-				v8 = t425
-				t426 := int32(load32(mem, uint64(uint32(v7))+76))
-				v1 = t426
-				v2 = i32(0)
-			l293:
-				{
-					t427 := int32(load32(mem, uint32(v2+i32(51568))))
-					if t427 != v1 {
+					if t427 != v8 {
 						goto l291
 					}
-					t428 := int32(load32(mem, uint32(v2+i32(51564))))
-					t429 := m.fn230(t428, v8, v1)
-					mem = m.memory
-					if t429 == 0 {
-						goto l292
-					}
-				}
-			l291:
-				v2 = v2 + i32(44)
-				if v2 != i32(7348) {
-					goto l293
 				}
 				v4 = i32(0)
-				goto l287
+				goto l288
+			l290:
+				t428 := int32(load32(mem, uint64(uint32(v7))+72))
+				v8 = t428
+				t429 := int32(load32(mem, uint64(uint32(v7))+76))
+				v1 = t429
+				v2 = i32(0)
+			l294:
+				{
+					t430 := int32(load32(mem, uint32(v2+i32(51568))))
+					if t430 != v1 {
+						goto l292
+					}
+					t431 := int32(load32(mem, uint32(v2+i32(51564))))
+					t432 := m.fn230(t431, v8, v1)
+					mem = m.memory
+					if t432 == 0 {
+						goto l293
+					}
+				}
 			l292:
-				v4 = v2 + i32(51548)
-			}
-		l287:
-			{
-				if uint32(v5) < uint32(i32(2)) {
+				v2 = v2 + i32(44)
+				if v2 != i32(7348) {
 					goto l294
 				}
-				t430 := int32(mem[uint32(v9)])
-				t431 := int32(mem[uint32(v9+v5+i32(-1))])
-				v14 = (t430*i32(31) + v5 + t431*i32(7)) & i32(255)
+				v4 = i32(0)
+				goto l288
+			l293:
+				v4 = v2 + i32(51548)
 			}
-		l294:
+		l288:
+			{
+				if uint32(v5) < uint32(i32(2)) {
+					goto l295
+				}
+				t433 := int32(mem[uint32(v9)])
+				t434 := int32(mem[uint32(v9+v5+i32(-1))])
+				v14 = (t433*i32(31) + v5 + t434*i32(7)) & i32(255)
+			}
+		l295:
 			v2 = v14 << 2
-			t432 := int32(load16(mem, uint64(uint32(v2))+91986))
-			v1 = t432
-			t433 := int32(load16(mem, uint64(uint32(v2))+91984))
-			t434 := v1
-			v2 = t433
-			if uint32(t434) < uint32(v2) {
+			t435 := int32(load16(mem, uint64(uint32(v2))+91986))
+			v1 = t435
+			t436 := int32(load16(mem, uint64(uint32(v2))+91984))
+			t437 := v1
+			v2 = t436
+			if uint32(t437) < uint32(v2) {
 				m.fn36(v2, v1, i32(298), i32(93008))
 				mem = m.memory
 				panic("unreachable")
@@ -22826,36 +22834,36 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 			v8 = i32(0)
 			store32(mem, uint64(uint32(v3))+172, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+164, uint64(i64(0x400000000)))
-			t435 := int32(load32(mem, uint64(uint32(v3))+132))
-			v27 = t435
+			t438 := int32(load32(mem, uint64(uint32(v3))+132))
+			v27 = t438
 			v24 = v27 << 3
-			t436 := int32(load32(mem, uint64(uint32(v3))+128))
-			v11 = t436
+			t439 := int32(load32(mem, uint64(uint32(v3))+128))
+			v11 = t439
 			if v27 == 0 {
-				goto l296
+				goto l297
 			}
 			v15 = v11 + v24
 			v8 = i32(0)
 			v7 = i32(20)
 			v6 = i32(4)
 			v1 = v11
-		l298:
+		l299:
 			{
-				t437 := int32(load32(mem, uint32(v1+i32(4))))
-				v14 = t437
-				t438 := int32(load32(mem, uint32(v1)))
-				v12 = t438
+				t440 := int32(load32(mem, uint32(v1+i32(4))))
+				v14 = t440
+				t441 := int32(load32(mem, uint32(v1)))
+				v12 = t441
 				{
-					t439 := int32(load32(mem, uint64(uint32(v3))+164))
-					if v8 != t439 {
-						goto l297
+					t442 := int32(load32(mem, uint64(uint32(v3))+164))
+					if v8 != t442 {
+						goto l298
 					}
 					m.fn174(v3 + i32(164))
 					mem = m.memory
-					t440 := int32(load32(mem, uint64(uint32(v3))+168))
-					v6 = t440
+					t443 := int32(load32(mem, uint64(uint32(v3))+168))
+					v6 = t443
 				}
-			l297:
+			l298:
 				v2 = v6 + v7
 				store32(mem, uint32(v2), uint32(v14))
 				store32(mem, uint32(v2+i32(-4)), uint32(v12))
@@ -22863,26 +22871,26 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 				store32(mem, uint32(v2+i32(-12)), uint32(v9))
 				store32(mem, uint32(v2+i32(-16)), uint32(v14))
 				store32(mem, uint32(v2+i32(-20)), uint32(v12))
-				t441 := v3
+				t444 := v3
 				v8 = v8 + i32(1)
-				store32(mem, uint64(uint32(t441))+172, uint32(v8))
+				store32(mem, uint64(uint32(t444))+172, uint32(v8))
 				v7 = v7 + i32(24)
 				v1 = v1 + i32(8)
 				if v1 != v15 {
-					goto l298
-				}
-			}
-		l296:
-			{
-				if v4 == 0 {
 					goto l299
 				}
-				t442 := int32(load32(mem, uint64(uint32(v4))+16))
-				v15 = t442
-				t443 := int32(load32(mem, uint64(uint32(v4))+20))
-				t444 := v3
-				v2 = t443
-				store32(mem, uint64(uint32(t444))+192, uint32(v2))
+			}
+		l297:
+			{
+				if v4 == 0 {
+					goto l300
+				}
+				t445 := int32(load32(mem, uint64(uint32(v4))+16))
+				v15 = t445
+				t446 := int32(load32(mem, uint64(uint32(v4))+20))
+				t447 := v3
+				v2 = t446
+				store32(mem, uint64(uint32(t447))+192, uint32(v2))
 				store32(mem, uint64(uint32(v3))+188, uint32(i32(0)))
 				store32(mem, uint64(uint32(v3))+184, uint32(v2))
 				store32(mem, uint64(uint32(v3))+180, uint32(v15))
@@ -22891,147 +22899,147 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 				store32(mem, uint64(uint32(v3))+196, uint32(i32(58)))
 				m.fn32(v3+i32(224), v3+i32(176))
 				mem = m.memory
-				t445 := int32(load32(mem, uint64(uint32(v3))+224))
-				if t445 == 0 {
-					goto l299
+				t448 := int32(load32(mem, uint64(uint32(v3))+224))
+				if t448 == 0 {
+					goto l300
 				}
-				t446 := int32(load32(mem, uint64(uint32(v3))+228))
-				v6 = t446
+				t449 := int32(load32(mem, uint64(uint32(v3))+228))
+				v6 = t449
 				v1 = i32(0)
-			l305:
+			l306:
 				{
-					t447 := int32(load32(mem, uint64(uint32(v1))+51568))
-					t448 := v3
-					v2 = t447
-					store32(mem, uint64(uint32(t448))+192, uint32(v2))
+					t450 := int32(load32(mem, uint64(uint32(v1))+51568))
+					t451 := v3
+					v2 = t450
+					store32(mem, uint64(uint32(t451))+192, uint32(v2))
 					store32(mem, uint64(uint32(v3))+188, uint32(i32(0)))
 					store32(mem, uint64(uint32(v3))+184, uint32(v2))
-					t449 := int32(load32(mem, uint64(uint32(v1))+51564))
-					t450 := v3
-					v7 = t449
-					store32(mem, uint64(uint32(t450))+180, uint32(v7))
+					t452 := int32(load32(mem, uint64(uint32(v1))+51564))
+					t453 := v3
+					v7 = t452
+					store32(mem, uint64(uint32(t453))+180, uint32(v7))
 					mem[uint64(uint32(v3))+200] = byte(i32(1))
 					store32(mem, uint64(uint32(v3))+176, uint32(i32(58)))
 					store32(mem, uint64(uint32(v3))+196, uint32(i32(58)))
 					m.fn32(v3+i32(224), v3+i32(176))
 					mem = m.memory
 					{
-						t451 := int32(load32(mem, uint64(uint32(v3))+224))
-						if t451 == 0 {
-							goto l300
+						t454 := int32(load32(mem, uint64(uint32(v3))+224))
+						if t454 == 0 {
+							goto l301
 						}
-						t452 := int32(load32(mem, uint64(uint32(v3))+228))
-						if t452 != v6 {
-							goto l300
+						t455 := int32(load32(mem, uint64(uint32(v3))+228))
+						if t455 != v6 {
+							goto l301
 						}
-						t453 := int32(load32(mem, uint64(uint32(v3))+232))
-						v14 = t453
-						t454 := m.fn230(v7, v15, v6)
+						t456 := int32(load32(mem, uint64(uint32(v3))+232))
+						v14 = t456
+						t457 := m.fn230(v7, v15, v6)
 						mem = m.memory
-						if t454 != 0 {
-							goto l300
+						if t457 != 0 {
+							goto l301
 						}
 						v12 = v7 + v14
 						v14 = v2 - v14
 						if v27 == 0 {
-							goto l301
+							goto l302
 						}
 						v7 = v24
 						v2 = v11
-					l303:
+					l304:
 						{
-							t455 := int32(load32(mem, uint32(v2+i32(4))))
-							if t455 != v14 {
-								goto l302
+							t458 := int32(load32(mem, uint32(v2+i32(4))))
+							if t458 != v14 {
+								goto l303
 							}
-							t456 := int32(load32(mem, uint32(v2)))
-							t457 := m.fn230(t456, v12, v14)
+							t459 := int32(load32(mem, uint32(v2)))
+							t460 := m.fn230(t459, v12, v14)
 							mem = m.memory
-							if t457 == 0 {
-								goto l300
+							if t460 == 0 {
+								goto l301
 							}
 						}
-					l302:
+					l303:
 						v2 = v2 + i32(8)
 						v7 = v7 + i32(-8)
 						if v7 != 0 {
-							goto l303
+							goto l304
 						}
-					l301:
+					l302:
 						{
-							t458 := int32(load32(mem, uint64(uint32(v3))+164))
-							if v8 != t458 {
-								goto l304
+							t461 := int32(load32(mem, uint64(uint32(v3))+164))
+							if v8 != t461 {
+								goto l305
 							}
 							m.fn174(v3 + i32(164))
 							mem = m.memory
 						}
-					l304:
-						t459 := int32(load32(mem, uint64(uint32(v3))+168))
-						v2 = t459 + v8*i32(24)
+					l305:
+						t462 := int32(load32(mem, uint64(uint32(v3))+168))
+						v2 = t462 + v8*i32(24)
 						store32(mem, uint64(uint32(v2))+20, uint32(v14))
 						store32(mem, uint64(uint32(v2))+16, uint32(v12))
 						store32(mem, uint64(uint32(v2))+12, uint32(v6))
 						store32(mem, uint64(uint32(v2))+8, uint32(v15))
 						store32(mem, uint64(uint32(v2))+4, uint32(v14))
 						store32(mem, uint32(v2), uint32(v12))
-						t460 := v3
+						t463 := v3
 						v8 = v8 + i32(1)
-						store32(mem, uint64(uint32(t460))+172, uint32(v8))
+						store32(mem, uint64(uint32(t463))+172, uint32(v8))
 					}
-				l300:
+				l301:
 					v1 = v1 + i32(44)
 					if v1 != i32(7348) {
-						goto l305
+						goto l306
 					}
 				}
 			}
-		l299:
+		l300:
 			{
-				t461 := int32(load32(mem, uint64(uint32(v3))+164))
-				if v8 != t461 {
-					goto l306
+				t464 := int32(load32(mem, uint64(uint32(v3))+164))
+				if v8 != t464 {
+					goto l307
 				}
 				m.fn174(v3 + i32(164))
 				mem = m.memory
 			}
-		l306:
-			t462 := int32(load32(mem, uint64(uint32(v3))+168))
-			v27 = t462
+		l307:
+			t465 := int32(load32(mem, uint64(uint32(v3))+168))
+			v27 = t465
 			v2 = v27 + v8*i32(24)
 			store32(mem, uint64(uint32(v2))+16, uint32(i32(0)))
 			store32(mem, uint64(uint32(v2))+12, uint32(v5))
 			store32(mem, uint64(uint32(v2))+8, uint32(v9))
 			store32(mem, uint64(uint32(v2))+4, uint32(i32(7)))
 			store32(mem, uint32(v2), uint32(i32(89303)))
-			t463 := v3
+			t466 := v3
 			v2 = v8 + i32(1)
-			store32(mem, uint64(uint32(t463))+172, uint32(v2))
+			store32(mem, uint64(uint32(t466))+172, uint32(v2))
 			{
 				if v4 == 0 {
-					goto l307
+					goto l308
 				}
-				t464 := int32(mem[uint32(v4)])
-				if t464 != 0 {
-					goto l307
+				t467 := int32(mem[uint32(v4)])
+				if t467 != 0 {
+					goto l308
 				}
-				t465 := int32(load32(mem, uint64(uint32(v4))+4))
-				v1 = t465
-				t466 := int32(load32(mem, uint64(uint32(v1))+4))
-				v7 = t466
-				t467 := int32(load32(mem, uint32(v1)))
-				v1 = t467
+				t468 := int32(load32(mem, uint64(uint32(v4))+4))
+				v1 = t468
+				t469 := int32(load32(mem, uint64(uint32(v1))+4))
+				v7 = t469
+				t470 := int32(load32(mem, uint32(v1)))
+				v1 = t470
 				{
-					t468 := int32(load32(mem, uint64(uint32(v3))+164))
-					if v2 != t468 {
-						goto l308
+					t471 := int32(load32(mem, uint64(uint32(v3))+164))
+					if v2 != t471 {
+						goto l309
 					}
 					m.fn174(v3 + i32(164))
 					mem = m.memory
-					t469 := int32(load32(mem, uint64(uint32(v3))+168))
-					v27 = t469
+					t472 := int32(load32(mem, uint64(uint32(v3))+168))
+					v27 = t472
 				}
-			l308:
+			l309:
 				v2 = v27 + v2*i32(24)
 				store32(mem, uint64(uint32(v2))+16, uint32(i32(0)))
 				store32(mem, uint64(uint32(v2))+12, uint32(v5))
@@ -23040,507 +23048,507 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 				store32(mem, uint32(v2), uint32(v1))
 				v2 = v8 + i32(2)
 			}
-		l307:
-			t470 := int32(load32(mem, uint64(uint32(v3))+164))
-			v4 = t470
+		l308:
+			t473 := int32(load32(mem, uint64(uint32(v3))+164))
+			v4 = t473
 			{
-				t471 := int32(load32(mem, uint64(uint32(v3))+124))
-				v1 = t471
+				t474 := int32(load32(mem, uint64(uint32(v3))+124))
+				v1 = t474
 				if v1 == 0 {
-					goto l309
+					goto l310
 				}
-				t472 := int32(load32(mem, uint32(v11+i32(-4))))
-				v9 = t472
+				t475 := int32(load32(mem, uint32(v11+i32(-4))))
+				v9 = t475
 				v8 = v9 & i32(-8)
-				t473 := v8
+				t476 := v8
 				v9 = v9 & i32(3)
-				p474 := i32(8)
+				p477 := i32(8)
 				if v9 != 0 {
-					p474 = i32(4)
+					p477 = i32(4)
 				}
 				v1 = v1 << 3
-				if uint32(t473) < uint32(p474+v1) {
+				if uint32(t476) < uint32(p477+v1) {
 					m.fn11(i32(132484), i32(46), i32(132532))
 					mem = m.memory
 					panic("unreachable")
 				}
 				if v9 == 0 {
-					goto l311
+					goto l312
 				}
 				if uint32(v8) > uint32(v1+i32(39)) {
 					m.fn11(i32(132548), i32(46), i32(132596))
 					mem = m.memory
 					panic("unreachable")
 				}
-			l311:
+			l312:
 				m.fn9(v11)
 				mem = m.memory
 			}
-		l309:
-			t476 := v3 + i32(224)
-			p475 := i32(1)
+		l310:
+			t479 := v3 + i32(224)
+			p478 := i32(1)
 			if v17 != 0 {
-				p475 = v17
+				p478 = v17
 			}
-			p477 := i32(0)
+			p480 := i32(0)
 			if v17 != 0 {
-				p477 = v16
+				p480 = v16
 			}
-			m.fn165(t476, p475, p477)
+			m.fn165(t479, p478, p480)
 			mem = m.memory
 			v5 = i32(0)
 			store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 			store64(mem, uint64(uint32(v3))+136, uint64(i64(0x400000000)))
 			if v2 == 0 {
-				goto l313
+				goto l314
 			}
 			v12 = v27 + v2*i32(24)
 			v24 = i32(-1)
 			v5 = i32(0)
-			t478 := int32(load32(mem, uint64(uint32(v3))+232))
-			v7 = t478
-			t479 := int32(load32(mem, uint64(uint32(v3))+228))
-			v14 = t479
+			t481 := int32(load32(mem, uint64(uint32(v3))+232))
+			v7 = t481
+			t482 := int32(load32(mem, uint64(uint32(v3))+228))
+			v14 = t482
 			v11 = i32(4)
 			v2 = v27
-		l322:
+		l323:
 			{
-				t480 := int32(load32(mem, uint32(v2)))
-				v1 = t480
+				t483 := int32(load32(mem, uint32(v2)))
+				v1 = t483
 				if v1 == 0 {
-					goto l313
+					goto l314
 				}
-				t481 := int32(load32(mem, uint32(v2+i32(8))))
-				v8 = t481
-				t482 := int32(load32(mem, uint32(v2+i32(12))))
-				v9 = t482
-				t483 := int32(load32(mem, uint32(v2+i32(16))))
-				v15 = t483
-				t484 := int32(load32(mem, uint32(v2+i32(20))))
-				v6 = t484
-				t485 := int32(load32(mem, uint32(v2+i32(4))))
-				m.fn165(v3+i32(176), v1, t485)
+				t484 := int32(load32(mem, uint32(v2+i32(8))))
+				v8 = t484
+				t485 := int32(load32(mem, uint32(v2+i32(12))))
+				v9 = t485
+				t486 := int32(load32(mem, uint32(v2+i32(16))))
+				v15 = t486
+				t487 := int32(load32(mem, uint32(v2+i32(20))))
+				v6 = t487
+				t488 := int32(load32(mem, uint32(v2+i32(4))))
+				m.fn165(v3+i32(176), v1, t488)
 				mem = m.memory
-				t486 := int32(load32(mem, uint64(uint32(v3))+180))
-				t487 := v3 + i32(40)
-				t488 := v14
-				t489 := v7
-				v1 = t486
-				t490 := int32(load32(mem, uint64(uint32(v3))+184))
-				m.fn169(t487, t488, t489, v1, t490)
+				t489 := int32(load32(mem, uint64(uint32(v3))+180))
+				t490 := v3 + i32(40)
+				t491 := v14
+				t492 := v7
+				v1 = t489
+				t493 := int32(load32(mem, uint64(uint32(v3))+184))
+				m.fn169(t490, t491, t492, v1, t493)
 				mem = m.memory
 				{
 					{
-						t491 := int32(load32(mem, uint64(uint32(v3))+40))
-						if t491&i32(1) == 0 {
+						t494 := int32(load32(mem, uint64(uint32(v3))+40))
+						if t494&i32(1) == 0 {
 							{
-								t494 := int32(load32(mem, uint64(uint32(v3))+176))
-								v9 = t494
+								t497 := int32(load32(mem, uint64(uint32(v3))+176))
+								v9 = t497
 								if v9 == 0 {
-									goto l318
+									goto l319
 								}
-								t495 := int32(load32(mem, uint32(v1+i32(-4))))
-								v8 = t495
+								t498 := int32(load32(mem, uint32(v1+i32(-4))))
+								v8 = t498
 								v6 = v8 & i32(-8)
-								t496 := v6
+								t499 := v6
 								v8 = v8 & i32(3)
-								p497 := i32(8)
+								p500 := i32(8)
 								if v8 != 0 {
-									p497 = i32(4)
+									p500 = i32(4)
 								}
-								if uint32(t496) < uint32(p497+v9) {
+								if uint32(t499) < uint32(p500+v9) {
 									m.fn11(i32(132484), i32(46), i32(132532))
 									mem = m.memory
 									panic("unreachable")
 								}
 								if v8 == 0 {
-									goto l320
+									goto l321
 								}
 								if uint32(v6) > uint32(v9+i32(39)) {
 									m.fn11(i32(132548), i32(46), i32(132596))
 									mem = m.memory
 									panic("unreachable")
 								}
-							l320:
+							l321:
 								m.fn9(v1)
 								mem = m.memory
 							}
-						l318:
+						l319:
 							v2 = v2 + i32(24)
 							if v2 != v12 {
-								goto l322
+								goto l323
 							}
-							goto l313
+							goto l314
 						}
-						t492 := int32(load32(mem, uint64(uint32(v3))+44))
-						v20 = t492
+						t495 := int32(load32(mem, uint64(uint32(v3))+44))
+						v20 = t495
 						{
-							t493 := int32(load32(mem, uint64(uint32(v3))+176))
-							v21 = t493
+							t496 := int32(load32(mem, uint64(uint32(v3))+176))
+							v21 = t496
 							if v21 == 0 {
-								goto l315
+								goto l316
 							}
 							m.fn22(v1, v21, i32(1))
 							mem = m.memory
 						}
-					l315:
+					l316:
 						if uint32(v20) >= uint32(v24) {
-							goto l316
+							goto l317
 						}
 						v5 = i32(0)
 						store32(mem, uint64(uint32(v3))+144, uint32(i32(0)))
 						v24 = v20
-						goto l317
-					}
-				l316:
-					if v20 != v24 {
-						goto l323
-					}
-					if uint32(v5) > uint32(i32(3)) {
-						goto l323
-					}
-					if v5 != 0 {
-						goto l324
-					}
-					v5 = i32(0)
-					goto l317
-				l324:
-					v21 = v5 << 4
-					if v15 == 0 {
-						goto l325
-					}
-					v1 = i32(0)
-				l327:
-					{
-						{
-							v20 = v11 + v1
-							t498 := int32(load32(mem, uint32(v20+i32(4))))
-							if t498 != v9 {
-								goto l326
-							}
-							t499 := int32(load32(mem, uint32(v20)))
-							t500 := m.fn230(t499, v8, v9)
-							mem = m.memory
-							if t500 != 0 {
-								goto l326
-							}
-							t501 := int32(load32(mem, uint32(v20+i32(8))))
-							v17 = t501
-							if v17 == 0 {
-								goto l326
-							}
-							t502 := int32(load32(mem, uint32(v20+i32(12))))
-							if t502 != v6 {
-								goto l326
-							}
-							t503 := m.fn230(v17, v15, v6)
-							mem = m.memory
-							if t503 == 0 {
-								goto l323
-							}
-						}
-					l326:
-						t504 := v21
-						v1 = v1 + i32(16)
-						if t504 != v1 {
-							goto l327
-						}
-						goto l317
-					}
-				l325:
-					v1 = i32(0)
-				l329:
-					{
-						{
-							v20 = v11 + v1
-							t505 := int32(load32(mem, uint32(v20+i32(4))))
-							if t505 != v9 {
-								goto l328
-							}
-							t506 := int32(load32(mem, uint32(v20)))
-							t507 := m.fn230(t506, v8, v9)
-							mem = m.memory
-							if t507 != 0 {
-								goto l328
-							}
-							t508 := int32(load32(mem, uint32(v20+i32(8))))
-							if t508 == 0 {
-								goto l323
-							}
-						}
-					l328:
-						t509 := v21
-						v1 = v1 + i32(16)
-						if t509 != v1 {
-							goto l329
-						}
+						goto l318
 					}
 				l317:
+					if v20 != v24 {
+						goto l324
+					}
+					if uint32(v5) > uint32(i32(3)) {
+						goto l324
+					}
+					if v5 != 0 {
+						goto l325
+					}
+					v5 = i32(0)
+					goto l318
+				l325:
+					v21 = v5 << 4
+					if v15 == 0 {
+						goto l326
+					}
+					v1 = i32(0)
+				l328:
 					{
-						t510 := int32(load32(mem, uint64(uint32(v3))+136))
-						if v5 != t510 {
+						{
+							v20 = v11 + v1
+							t501 := int32(load32(mem, uint32(v20+i32(4))))
+							if t501 != v9 {
+								goto l327
+							}
+							t502 := int32(load32(mem, uint32(v20)))
+							t503 := m.fn230(t502, v8, v9)
+							mem = m.memory
+							if t503 != 0 {
+								goto l327
+							}
+							t504 := int32(load32(mem, uint32(v20+i32(8))))
+							v17 = t504
+							if v17 == 0 {
+								goto l327
+							}
+							t505 := int32(load32(mem, uint32(v20+i32(12))))
+							if t505 != v6 {
+								goto l327
+							}
+							t506 := m.fn230(v17, v15, v6)
+							mem = m.memory
+							if t506 == 0 {
+								goto l324
+							}
+						}
+					l327:
+						t507 := v21
+						v1 = v1 + i32(16)
+						if t507 != v1 {
+							goto l328
+						}
+						goto l318
+					}
+				l326:
+					v1 = i32(0)
+				l330:
+					{
+						{
+							v20 = v11 + v1
+							t508 := int32(load32(mem, uint32(v20+i32(4))))
+							if t508 != v9 {
+								goto l329
+							}
+							t509 := int32(load32(mem, uint32(v20)))
+							t510 := m.fn230(t509, v8, v9)
+							mem = m.memory
+							if t510 != 0 {
+								goto l329
+							}
+							t511 := int32(load32(mem, uint32(v20+i32(8))))
+							if t511 == 0 {
+								goto l324
+							}
+						}
+					l329:
+						t512 := v21
+						v1 = v1 + i32(16)
+						if t512 != v1 {
 							goto l330
+						}
+					}
+				l318:
+					{
+						t513 := int32(load32(mem, uint64(uint32(v3))+136))
+						if v5 != t513 {
+							goto l331
 						}
 						m.fn175(v3 + i32(136))
 						mem = m.memory
-						t511 := int32(load32(mem, uint64(uint32(v3))+140))
-						v11 = t511
+						t514 := int32(load32(mem, uint64(uint32(v3))+140))
+						v11 = t514
 					}
-				l330:
+				l331:
 					v1 = v11 + v5<<4
 					store32(mem, uint64(uint32(v1))+12, uint32(v6))
 					store32(mem, uint64(uint32(v1))+8, uint32(v15))
 					store32(mem, uint64(uint32(v1))+4, uint32(v9))
 					store32(mem, uint32(v1), uint32(v8))
-					t512 := v3
+					t515 := v3
 					v5 = v5 + i32(1)
-					store32(mem, uint64(uint32(t512))+144, uint32(v5))
+					store32(mem, uint64(uint32(t515))+144, uint32(v5))
 				}
-			l323:
+			l324:
 				v2 = v2 + i32(24)
 				if v2 != v12 {
-					goto l322
+					goto l323
 				}
-				goto l313
+				goto l314
 			}
 		}
-	l313:
+	l314:
 		{
 			if v4 == 0 {
-				goto l331
+				goto l332
 			}
-			t513 := int32(load32(mem, uint32(v27+i32(-4))))
-			v2 = t513
+			t516 := int32(load32(mem, uint32(v27+i32(-4))))
+			v2 = t516
 			v1 = v2 & i32(-8)
-			t514 := v1
+			t517 := v1
 			v2 = v2 & i32(3)
-			p515 := i32(8)
+			p518 := i32(8)
 			if v2 != 0 {
-				p515 = i32(4)
+				p518 = i32(4)
 			}
 			v9 = v4 * i32(24)
-			if uint32(t514) < uint32(p515+v9) {
+			if uint32(t517) < uint32(p518+v9) {
 				m.fn11(i32(132484), i32(46), i32(132532))
 				panic("unreachable")
 			}
 			if v2 == 0 {
-				goto l333
+				goto l334
 			}
 			if uint32(v1) > uint32(v9+i32(39)) {
 				m.fn11(i32(132548), i32(46), i32(132596))
 				panic("unreachable")
 			}
-		l333:
+		l334:
 			m.fn9(v27)
 			mem = m.memory
 		}
-	l331:
-		t516 := int32(load32(mem, uint64(uint32(v3))+140))
-		v6 = t516
-		t517 := int32(load32(mem, uint64(uint32(v3))+136))
-		v15 = t517
+	l332:
+		t519 := int32(load32(mem, uint64(uint32(v3))+140))
+		v6 = t519
+		t520 := int32(load32(mem, uint64(uint32(v3))+136))
+		v15 = t520
 		{
-			t518 := int32(load32(mem, uint64(uint32(v3))+224))
-			v2 = t518
+			t521 := int32(load32(mem, uint64(uint32(v3))+224))
+			v2 = t521
 			if v2 == 0 {
-				goto l335
+				goto l336
 			}
-			t519 := int32(load32(mem, uint64(uint32(v3))+228))
-			v9 = t519
-			t520 := int32(load32(mem, uint32(v9+i32(-4))))
-			v1 = t520
+			t522 := int32(load32(mem, uint64(uint32(v3))+228))
+			v9 = t522
+			t523 := int32(load32(mem, uint32(v9+i32(-4))))
+			v1 = t523
 			v8 = v1 & i32(-8)
-			t521 := v8
+			t524 := v8
 			v1 = v1 & i32(3)
-			p522 := i32(8)
+			p525 := i32(8)
 			if v1 != 0 {
-				p522 = i32(4)
+				p525 = i32(4)
 			}
-			if uint32(t521) < uint32(p522+v2) {
+			if uint32(t524) < uint32(p525+v2) {
 				m.fn11(i32(132484), i32(46), i32(132532))
 				panic("unreachable")
 			}
 			if v1 == 0 {
-				goto l337
+				goto l338
 			}
 			if uint32(v8) > uint32(v2+i32(39)) {
 				m.fn11(i32(132548), i32(46), i32(132596))
 				panic("unreachable")
 			}
-		l337:
+		l338:
 			m.fn9(v9)
 			mem = m.memory
 		}
-	l335:
+	l336:
 		if v5 == 0 {
-			goto l339
+			goto l340
 		}
 		v12 = v6 + v5<<4
 		v2 = v6
-	l342:
+	l343:
 		{
-			t523 := int32(load32(mem, uint32(v2)))
-			v1 = t523
+			t526 := int32(load32(mem, uint32(v2)))
+			v1 = t526
 			if v1 == 0 {
-				goto l339
+				goto l340
 			}
-			t524 := int32(load32(mem, uint32(v2+i32(12))))
-			v7 = t524
-			t525 := int32(load32(mem, uint32(v2+i32(8))))
-			v14 = t525
+			t527 := int32(load32(mem, uint32(v2+i32(12))))
+			v7 = t527
+			t528 := int32(load32(mem, uint32(v2+i32(8))))
+			v14 = t528
 			v9 = i32(0)
 			{
-				t526 := int32(load32(mem, uint32(v2+i32(4))))
-				v8 = t526
-				t527 := int32(load32(mem, uint64(uint32(v3))+160))
-				if v8 != t527 {
-					goto l340
+				t529 := int32(load32(mem, uint32(v2+i32(4))))
+				v8 = t529
+				t530 := int32(load32(mem, uint64(uint32(v3))+160))
+				if v8 != t530 {
+					goto l341
 				}
-				t528 := int32(load32(mem, uint64(uint32(v3))+156))
-				t529 := m.fn230(v1, t528, v8)
+				t531 := int32(load32(mem, uint64(uint32(v3))+156))
+				t532 := m.fn230(v1, t531, v8)
 				mem = m.memory
-				p530 := v10
-				if t529 != 0 {
-					p530 = i32(0)
+				p533 := v10
+				if t532 != 0 {
+					p533 = i32(0)
 				}
-				v9 = p530
+				v9 = p533
 			}
-		l340:
+		l341:
 			m.fn167(v3+i32(176), v1, v8, v9, v13, v14, v7)
 			mem = m.memory
 			{
-				t531 := int32(load32(mem, uint64(uint32(v3))+120))
-				v1 = t531
-				t532 := int32(load32(mem, uint64(uint32(v3))+112))
-				if v1 != t532 {
-					goto l341
+				t534 := int32(load32(mem, uint64(uint32(v3))+120))
+				v1 = t534
+				t535 := int32(load32(mem, uint64(uint32(v3))+112))
+				if v1 != t535 {
+					goto l342
 				}
 				m.fn168(v3 + i32(112))
 				mem = m.memory
 			}
-		l341:
-			t533 := int32(load32(mem, uint64(uint32(v3))+116))
-			v9 = t533 + v1*i32(12)
-			t534 := int64(load64(mem, uint64(uint32(v3))+176))
-			store64(mem, uint32(v9), uint64(t534))
-			t535 := int32(load32(mem, uint64(uint32(v3))+184))
-			store32(mem, uint64(uint32(v9))+8, uint32(t535))
+		l342:
+			t536 := int32(load32(mem, uint64(uint32(v3))+116))
+			v9 = t536 + v1*i32(12)
+			t537 := int64(load64(mem, uint64(uint32(v3))+176))
+			store64(mem, uint32(v9), uint64(t537))
+			t538 := int32(load32(mem, uint64(uint32(v3))+184))
+			store32(mem, uint64(uint32(v9))+8, uint32(t538))
 			store32(mem, uint64(uint32(v3))+120, uint32(v1+i32(1)))
 			v2 = v2 + i32(16)
 			if v2 != v12 {
-				goto l342
-			}
-		}
-	l339:
-		{
-			if v15 == 0 {
 				goto l343
 			}
-			t536 := int32(load32(mem, uint32(v6+i32(-4))))
-			v2 = t536
+		}
+	l340:
+		{
+			if v15 == 0 {
+				goto l344
+			}
+			t539 := int32(load32(mem, uint32(v6+i32(-4))))
+			v2 = t539
 			v1 = v2 & i32(-8)
-			t537 := v1
+			t540 := v1
 			v2 = v2 & i32(3)
-			p538 := i32(8)
+			p541 := i32(8)
 			if v2 != 0 {
-				p538 = i32(4)
+				p541 = i32(4)
 			}
 			v9 = v15 << 4
-			if uint32(t537) < uint32(p538|v9) {
+			if uint32(t540) < uint32(p541|v9) {
 				m.fn11(i32(132484), i32(46), i32(132532))
 				panic("unreachable")
 			}
 			if v2 == 0 {
-				goto l345
+				goto l346
 			}
 			if uint32(v1) > uint32(v9+i32(39)) {
 				m.fn11(i32(132548), i32(46), i32(132596))
 				panic("unreachable")
 			}
-		l345:
+		l346:
 			m.fn9(v6)
 			mem = m.memory
 		}
-	l343:
+	l344:
 		{
 			{
 				{
-					t539 := int32(load32(mem, uint64(uint32(v3))+120))
-					v1 = t539
+					t542 := int32(load32(mem, uint64(uint32(v3))+120))
+					v1 = t542
 					if v1 != 0 {
-						t548 := int32(load32(mem, uint64(uint32(v3))+116))
-						t549 := v0
-						v12 = t548
-						m.fn170(t549, v12, v1)
+						t551 := int32(load32(mem, uint64(uint32(v3))+116))
+						t552 := v0
+						v12 = t551
+						m.fn170(t552, v12, v1)
 						mem = m.memory
 						v2 = v12
-					l356:
+					l357:
 						{
-							t550 := int32(load32(mem, uint32(v2)))
-							v9 = t550
+							t553 := int32(load32(mem, uint32(v2)))
+							v9 = t553
 							if v9 == 0 {
-								goto l352
+								goto l353
 							}
-							t551 := int32(load32(mem, uint32(v2+i32(4))))
-							v7 = t551
-							t552 := int32(load32(mem, uint32(v7+i32(-4))))
-							v8 = t552
+							t554 := int32(load32(mem, uint32(v2+i32(4))))
+							v7 = t554
+							t555 := int32(load32(mem, uint32(v7+i32(-4))))
+							v8 = t555
 							v14 = v8 & i32(-8)
-							t553 := v14
+							t556 := v14
 							v8 = v8 & i32(3)
-							p554 := i32(8)
+							p557 := i32(8)
 							if v8 != 0 {
-								p554 = i32(4)
+								p557 = i32(4)
 							}
-							if uint32(t553) < uint32(p554+v9) {
+							if uint32(t556) < uint32(p557+v9) {
 								m.fn11(i32(132484), i32(46), i32(132532))
 								panic("unreachable")
 							}
 							if v8 == 0 {
-								goto l354
+								goto l355
 							}
 							if uint32(v14) > uint32(v9+i32(39)) {
 								m.fn11(i32(132548), i32(46), i32(132596))
 								panic("unreachable")
 							}
-						l354:
+						l355:
 							m.fn9(v7)
 							mem = m.memory
 						}
-					l352:
+					l353:
 						v2 = v2 + i32(12)
 						v1 = v1 + i32(-1)
 						if v1 != 0 {
-							goto l356
-						}
-						t555 := int32(load32(mem, uint64(uint32(v3))+112))
-						v2 = t555
-						if v2 != 0 {
 							goto l357
+						}
+						t558 := int32(load32(mem, uint64(uint32(v3))+112))
+						v2 = t558
+						if v2 != 0 {
+							goto l358
 						}
 						goto l40
 					}
 					v9 = i32(0)
-					t540 := int32(load32(mem, uint64(uint32(v3))+156))
-					v2 = t540
+					t543 := int32(load32(mem, uint64(uint32(v3))+156))
+					v2 = t543
 					{
-						t541 := int32(load32(mem, uint64(uint32(v3))+160))
-						v1 = t541
+						t544 := int32(load32(mem, uint64(uint32(v3))+160))
+						v1 = t544
 						if uint32(v1) < uint32(i32(2)) {
-							goto l348
+							goto l349
 						}
-						t542 := int32(mem[uint32(v2)])
-						t543 := int32(mem[uint32(v2+v1+i32(-1))])
-						v9 = (t542*i32(31) + v1 + t543*i32(7)) & i32(255)
+						t545 := int32(mem[uint32(v2)])
+						t546 := int32(mem[uint32(v2+v1+i32(-1))])
+						v9 = (t545*i32(31) + v1 + t546*i32(7)) & i32(255)
 					}
-				l348:
+				l349:
 					v9 = v9 << 2
-					t544 := int32(load16(mem, uint64(uint32(v9))+91986))
-					v8 = t544
-					t545 := int32(load16(mem, uint64(uint32(v9))+91984))
-					t546 := v8
-					v9 = t545
-					if uint32(t546) < uint32(v9) {
+					t547 := int32(load16(mem, uint64(uint32(v9))+91986))
+					v8 = t547
+					t548 := int32(load16(mem, uint64(uint32(v9))+91984))
+					t549 := v8
+					v9 = t548
+					if uint32(t549) < uint32(v9) {
 						m.fn36(v9, v8, i32(298), i32(93008))
 						panic("unreachable")
 					}
@@ -23550,76 +23558,76 @@ func (m *Module) fn161(v0, v1, v2 int32) {
 					store32(mem, uint64(uint32(v3))+136, uint32(v9*i32(88)+i32(102608)))
 					m.fn173(v3+i32(164), v3+i32(136))
 					mem = m.memory
-					t547 := int32(load32(mem, uint64(uint32(v3))+172))
-					v2 = t547
+					t550 := int32(load32(mem, uint64(uint32(v3))+172))
+					v2 = t550
 					if v2 != 0 {
-						goto l350
+						goto l351
 					}
 					store64(mem, uint64(uint32(v3))+176, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(156)))))
 					m.fn8(v0, i32(33377), v3+i32(176))
 					mem = m.memory
-					goto l351
+					goto l352
 				}
-			l350:
-				t556 := int32(load32(mem, uint64(uint32(v3))+168))
-				m.fn163(v3+i32(224), t556, v2, i32(89092), i32(2))
+			l351:
+				t559 := int32(load32(mem, uint64(uint32(v3))+168))
+				m.fn163(v3+i32(224), t559, v2, i32(89092), i32(2))
 				mem = m.memory
 				store64(mem, uint64(uint32(v3))+184, uint64(int64(uint32(i32(6)))<<32|int64(uint32(v3+i32(224)))))
 				store64(mem, uint64(uint32(v3))+176, uint64(int64(uint32(i32(3)))<<32|int64(uint32(v3+i32(156)))))
 				m.fn8(v0, i32(33314), v3+i32(176))
 				mem = m.memory
-				t557 := int32(load32(mem, uint64(uint32(v3))+224))
-				v2 = t557
+				t560 := int32(load32(mem, uint64(uint32(v3))+224))
+				v2 = t560
 				if v2 == 0 {
-					goto l351
+					goto l352
 				}
-				t558 := int32(load32(mem, uint64(uint32(v3))+228))
-				m.fn22(t558, v2, i32(1))
+				t561 := int32(load32(mem, uint64(uint32(v3))+228))
+				m.fn22(t561, v2, i32(1))
 				mem = m.memory
 			}
-		l351:
+		l352:
 			{
-				t559 := int32(load32(mem, uint64(uint32(v3))+164))
-				v2 = t559
+				t562 := int32(load32(mem, uint64(uint32(v3))+164))
+				v2 = t562
 				if v2 == 0 {
-					goto l358
+					goto l359
 				}
-				t560 := int32(load32(mem, uint64(uint32(v3))+168))
-				m.fn22(t560, v2<<3, i32(4))
+				t563 := int32(load32(mem, uint64(uint32(v3))+168))
+				m.fn22(t563, v2<<3, i32(4))
 				mem = m.memory
 			}
-		l358:
-			t561 := int32(load32(mem, uint64(uint32(v3))+112))
-			v2 = t561
+		l359:
+			t564 := int32(load32(mem, uint64(uint32(v3))+112))
+			v2 = t564
 			if v2 == 0 {
 				goto l40
 			}
-			t562 := int32(load32(mem, uint64(uint32(v3))+116))
-			v12 = t562
+			t565 := int32(load32(mem, uint64(uint32(v3))+116))
+			v12 = t565
 		}
-	l357:
-		t563 := int32(load32(mem, uint32(v12+i32(-4))))
-		v1 = t563
+	l358:
+		t566 := int32(load32(mem, uint32(v12+i32(-4))))
+		v1 = t566
 		v9 = v1 & i32(-8)
-		t564 := v9
+		t567 := v9
 		v1 = v1 & i32(3)
-		p565 := i32(8)
+		p568 := i32(8)
 		if v1 != 0 {
-			p565 = i32(4)
+			p568 = i32(4)
 		}
 		v2 = v2 * i32(12)
-		if uint32(t564) < uint32(p565+v2) {
+		if uint32(t567) < uint32(p568+v2) {
 			m.fn11(i32(132484), i32(46), i32(132532))
 			panic("unreachable")
 		}
 		if v1 == 0 {
-			goto l360
+			goto l361
 		}
 		if uint32(v9) > uint32(v2+i32(39)) {
 			m.fn11(i32(132548), i32(46), i32(132596))
 			panic("unreachable")
 		}
-	l360:
+	l361:
 		m.fn9(v12)
 	}
 l40:
@@ -24489,12 +24497,12 @@ l0:
 				t4 := int32(load16(mem, uint32(v8)))
 				if t3|(t4^i32(25394)) != 0 {
 					v6 = i32(0)
-					t15 := int32(load32(mem, uint32(v1)))
-					t16 := int32(load16(mem, uint32(v8)))
-					if t15^i32(1752463728)|(t16^i32(28271)) == 0 {
+					t18 := int32(load32(mem, uint32(v1)))
+					t19 := int32(load16(mem, uint32(v8)))
+					if t18^i32(1752463728)|(t19^i32(28271)) == 0 {
 						goto l1
 					}
-					goto l10
+					goto l11
 				}
 				v6 = i32(0)
 				goto l1
@@ -24517,7 +24525,7 @@ l0:
 				if t8 == i32(2036495730) {
 					goto l1
 				}
-				goto l10
+				goto l11
 			case 1:
 				v6 = i32(0)
 				t9 := int32(load32(mem, uint32(v1)))
@@ -24538,140 +24546,149 @@ l0:
 				v6 = i32(0)
 				t14 := int64(load64(mem, uint32(v1)))
 				if t14 != i64(7003786219187500397) {
-					goto l10
+					goto l11
 				}
 				goto l1
+			case 20:
+				v6 = i32(0)
+				t15 := int64(load64(mem, uint32(v1)))
+				t16 := int64(load64(mem, uint32(v1+i32(8))))
+				t17 := int64(load64(mem, uint32(v1+i32(16))))
+				if t15^i64(8028075807038660976)|(t16^i64(0x756d72756d72656e))|(t17^i64(7885631897793081970)) == 0 {
+					goto l1
+				}
+				goto l11
 			}
 		l5:
 			v6 = i32(0)
-			t17 := int32(load32(mem, uint32(v1)))
-			t18 := t17 ^ i32(1752463728)
+			t20 := int32(load32(mem, uint32(v1)))
+			t21 := t20 ^ i32(1752463728)
 			v8 = v1 + i32(3)
-			t19 := int32(load32(mem, uint32(v8)))
-			if t18|(t19^i32(862875496)) == 0 {
+			t22 := int32(load32(mem, uint32(v8)))
+			if t21|(t22^i32(862875496)) == 0 {
 				goto l1
 			}
-			t20 := int32(load32(mem, uint32(v1)))
-			t21 := int32(load32(mem, uint32(v8)))
-			if t20^i32(1634431858)|(t21^i32(0x616b6661)) == 0 {
+			t23 := int32(load32(mem, uint32(v1)))
+			t24 := int32(load32(mem, uint32(v8)))
+			if t23^i32(1634431858)|(t24^i32(0x616b6661)) == 0 {
 				goto l1
 			}
 			v6 = i32(0)
-			t22 := int32(load32(mem, uint32(v1)))
-			t23 := int32(load32(mem, uint32(v1+i32(3))))
-			if t22^i32(1769108595)|(t23^i32(1769631081)) == 0 {
+			t25 := int32(load32(mem, uint32(v1)))
+			t26 := int32(load32(mem, uint32(v1+i32(3))))
+			if t25^i32(1769108595)|(t26^i32(1769631081)) == 0 {
 				goto l1
 			}
 		}
-	l10:
+	l11:
 		v8 = i32(0)
 	l7:
 		store32(mem, uint64(uint32(v5))+40, uint32(i32(0)))
 		store64(mem, uint64(uint32(v5))+32, uint64(i64(0x100000000)))
 		m.fn180(v5+i32(32), v1, v1+v2)
 		mem = m.memory
-		t24 := int32(load32(mem, uint64(uint32(v5))+40))
-		v10 = t24
-		t25 := int32(load32(mem, uint64(uint32(v5))+36))
-		v11 = t25
-		t26 := int32(load32(mem, uint64(uint32(v5))+32))
-		v9 = t26
+		t27 := int32(load32(mem, uint64(uint32(v5))+40))
+		v10 = t27
+		t28 := int32(load32(mem, uint64(uint32(v5))+36))
+		v11 = t28
+		t29 := int32(load32(mem, uint64(uint32(v5))+32))
+		v9 = t29
 		store32(mem, uint64(uint32(v5))+40, uint32(i32(0)))
 		store64(mem, uint64(uint32(v5))+32, uint64(i64(0x100000000)))
 		m.fn180(v5+i32(32), v3, v3+v4)
 		mem = m.memory
-		t27 := int32(load32(mem, uint64(uint32(v5))+36))
-		v12 = t27
-		t28 := int32(load32(mem, uint64(uint32(v5))+32))
-		v6 = t28
+		t30 := int32(load32(mem, uint64(uint32(v5))+36))
+		v12 = t30
+		t31 := int32(load32(mem, uint64(uint32(v5))+32))
+		v6 = t31
 		{
 			if v10 == 0 {
-				goto l11
+				goto l12
 			}
-			t29 := int32(load32(mem, uint64(uint32(v5))+40))
-			v13 = t29
+			t32 := int32(load32(mem, uint64(uint32(v5))+40))
+			v13 = t32
 			if v13 == 0 {
-				goto l11
+				goto l12
 			}
 			v7 = i32(1)
 			if v10 != v13 {
-				goto l11
+				goto l12
 			}
-			t30 := m.fn230(v11, v12, v10)
+			t33 := m.fn230(v11, v12, v10)
 			mem = m.memory
-			var p31 int32
-			if t30 != i32(0) {
-				p31 = 1
+			var p34 int32
+			if t33 != i32(0) {
+				p34 = 1
 			}
-			v7 = p31
+			v7 = p34
 		}
-	l11:
+	l12:
 		{
 			{
 				{
 					{
 						{
 							if v6 == 0 {
-								goto l12
+								goto l13
 							}
-							t32 := int32(load32(mem, uint32(v12+i32(-4))))
-							v10 = t32
+							t35 := int32(load32(mem, uint32(v12+i32(-4))))
+							v10 = t35
 							v13 = v10 & i32(-8)
-							t33 := v13
+							t36 := v13
 							v10 = v10 & i32(3)
-							p34 := i32(8)
+							p37 := i32(8)
 							if v10 != 0 {
-								p34 = i32(4)
+								p37 = i32(4)
 							}
-							if uint32(t33) < uint32(p34+v6) {
+							if uint32(t36) < uint32(p37+v6) {
 								m.fn11(i32(132484), i32(46), i32(132532))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v10 == 0 {
-								goto l14
+								goto l15
 							}
 							if uint32(v13) > uint32(v6+i32(39)) {
 								m.fn11(i32(132548), i32(46), i32(132596))
 								mem = m.memory
 								panic("unreachable")
 							}
-						l14:
+						l15:
 							m.fn9(v12)
 							mem = m.memory
 						}
-					l12:
+					l13:
 						{
 							if v9 == 0 {
-								goto l16
+								goto l17
 							}
-							t35 := int32(load32(mem, uint32(v11+i32(-4))))
-							v6 = t35
+							t38 := int32(load32(mem, uint32(v11+i32(-4))))
+							v6 = t38
 							v10 = v6 & i32(-8)
-							t36 := v10
+							t39 := v10
 							v6 = v6 & i32(3)
-							p37 := i32(8)
+							p40 := i32(8)
 							if v6 != 0 {
-								p37 = i32(4)
+								p40 = i32(4)
 							}
-							if uint32(t36) < uint32(p37+v9) {
+							if uint32(t39) < uint32(p40+v9) {
 								m.fn11(i32(132484), i32(46), i32(132532))
 								mem = m.memory
 								panic("unreachable")
 							}
 							if v6 == 0 {
-								goto l18
+								goto l19
 							}
 							if uint32(v10) > uint32(v9+i32(39)) {
 								m.fn11(i32(132548), i32(46), i32(132596))
 								mem = m.memory
 								panic("unreachable")
 							}
-						l18:
+						l19:
 							m.fn9(v11)
 							mem = m.memory
 						}
-					l16:
+					l17:
 						v6 = i32(0)
 						if v7 != 0 {
 							goto l1
@@ -24679,68 +24696,68 @@ l0:
 						{
 							{
 								if uint32(v2) > uint32(i32(5)) {
-									goto l20
-								}
-								if v8 == 0 {
 									goto l21
 								}
-								t38 := int32(load32(mem, uint32(v1)))
-								t39 := int32(mem[uint32(v1+i32(4))])
-								if t38^i32(0x6b66616b)|(t39^i32(97)) == 0 {
+								if v8 == 0 {
 									goto l22
 								}
-								goto l21
+								t41 := int32(load32(mem, uint32(v1)))
+								t42 := int32(mem[uint32(v1+i32(4))])
+								if t41^i32(0x6b66616b)|(t42^i32(97)) == 0 {
+									goto l23
+								}
+								goto l22
 							}
-						l20:
+						l21:
 							m.fn181(v5+i32(32), v1, v2)
 							mem = m.memory
 							m.fn182(v5+i32(20), v5+i32(32))
 							mem = m.memory
-							t40 := int32(load32(mem, uint64(uint32(v5))+20))
-							if t40 == 0 {
-								goto l23
+							t43 := int32(load32(mem, uint64(uint32(v5))+20))
+							if t43 == 0 {
+								goto l24
 							}
 						}
-					l22:
+					l23:
 						{
 							{
 								if uint32(v4) > uint32(i32(5)) {
-									goto l24
+									goto l25
 								}
 								if v4 != i32(5) {
-									goto l21
+									goto l22
 								}
-								t41 := int32(load32(mem, uint32(v3)))
-								t42 := int32(mem[uint32(v3+i32(4))])
-								if t41^i32(0x6b66616b)|(t42^i32(97)) != 0 {
-									goto l21
+								t44 := int32(load32(mem, uint32(v3)))
+								t45 := int32(mem[uint32(v3+i32(4))])
+								if t44^i32(0x6b66616b)|(t45^i32(97)) != 0 {
+									goto l22
 								}
-								goto l25
+								goto l26
 							}
-						l24:
+						l25:
 							m.fn181(v5+i32(32), v3, v4)
 							mem = m.memory
 							m.fn182(v5+i32(20), v5+i32(32))
 							mem = m.memory
-							t43 := int32(load32(mem, uint64(uint32(v5))+20))
-							if t43 != i32(1) {
-								goto l21
+							t46 := int32(load32(mem, uint64(uint32(v5))+20))
+							if t46 != i32(1) {
+								goto l22
 							}
 						}
-					l25:
-						t44 := int32(load32(mem, uint32(v1)))
-						t45 := int32(mem[uint32(v1+i32(4))])
-						t46 := int32(load32(mem, uint32(v3)))
-						t47 := int32(mem[uint32(v3+i32(4))])
-						var p48 int32
-						if t44^i32(0x6b66616b)|(t45^i32(97)) == 0 {
-							p48 = 1
+					l26:
+						t47 := int32(load32(mem, uint32(v1)))
+						t48 := int32(mem[uint32(v1+i32(4))])
+						t49 := int32(load32(mem, uint32(v3)))
+						t50 := int32(mem[uint32(v3+i32(4))])
+						var p51 int32
+						if t47^i32(0x6b66616b)|(t48^i32(97)) == 0 {
+							p51 = 1
 						}
-						var p49 int32
-						if t46^i32(0x6b66616b)|(t47^i32(97)) == 0 {
-							p49 = 1
+						var p52 int32
+						if t49^i32(0x6b66616b)|(t50^i32(97)) == 0 {
+							p52 = 1
 						}
-						if p48^p49 != 0 {
+						if p51^p52 != 0 {
 							goto l1
 						}
 						m.fn183(v5+i32(8), v1, v2)
@@ -24748,27 +24765,27 @@ l0:
 						m.fn183(v5+i32(20), v3, v4)
 						mem = m.memory
 						v1 = i32(1)
-						t50 := int32(load32(mem, uint64(uint32(v5))+16))
-						v2 = t50
-						t51 := int32(load32(mem, uint64(uint32(v5))+12))
-						v8 = t51
-						t52 := int32(load32(mem, uint64(uint32(v5))+28))
-						v4 = t52
-						goto l26
+						t53 := int32(load32(mem, uint64(uint32(v5))+16))
+						v2 = t53
+						t54 := int32(load32(mem, uint64(uint32(v5))+12))
+						v8 = t54
+						t55 := int32(load32(mem, uint64(uint32(v5))+28))
+						v4 = t55
+						goto l27
 					}
-				l21:
+				l22:
 					if v2 != 0 {
-						goto l23
+						goto l24
 					}
 					v2 = i32(0)
 					store32(mem, uint64(uint32(v5))+16, uint32(i32(0)))
 					store64(mem, uint64(uint32(v5))+8, uint64(i64(0x100000000)))
 					v8 = i32(1)
-					goto l27
-				l23:
-					t53 := m.fn48(v2)
+					goto l28
+				l24:
+					t56 := m.fn48(v2)
 					mem = m.memory
-					v8 = t53
+					v8 = t56
 					if v8 == 0 {
 						m.fn12(i32(1), v2)
 						mem = m.memory
@@ -24777,25 +24794,25 @@ l0:
 					store32(mem, uint64(uint32(v5))+12, uint32(v8))
 					store32(mem, uint64(uint32(v5))+8, uint32(v2))
 					if v2 == 0 {
-						goto l29
+						goto l30
 					}
 					memory_copy(mem, uint32(v8), uint32(v1), uint32(v2))
-				l29:
+				l30:
 					store32(mem, uint64(uint32(v5))+16, uint32(v2))
 				}
-			l27:
+			l28:
 				if v4 != 0 {
-					goto l30
+					goto l31
 				}
 				v1 = i32(0)
 				store32(mem, uint64(uint32(v5))+28, uint32(i32(0)))
 				store64(mem, uint64(uint32(v5))+20, uint64(i64(0x100000000)))
 				v4 = i32(0)
-				goto l31
-			l30:
-				t54 := m.fn48(v4)
+				goto l32
+			l31:
+				t57 := m.fn48(v4)
 				mem = m.memory
-				v1 = t54
+				v1 = t57
 				if v1 == 0 {
 					m.fn12(i32(1), v4)
 					mem = m.memory
@@ -24804,289 +24821,289 @@ l0:
 				store32(mem, uint64(uint32(v5))+24, uint32(v1))
 				store32(mem, uint64(uint32(v5))+20, uint32(v4))
 				if v4 == 0 {
-					goto l33
+					goto l34
 				}
 				memory_copy(mem, uint32(v1), uint32(v3), uint32(v4))
-			l33:
+			l34:
 				store32(mem, uint64(uint32(v5))+28, uint32(v4))
 				v1 = i32(0)
 			}
-		l26:
+		l27:
 			if uint32(v4) < uint32(i32(6)) {
-				goto l31
+				goto l32
 			}
-			goto l34
-		l31:
+			goto l35
+		l32:
 			{
 				{
 					if v2 != 0 {
-						goto l35
-					}
-					if v4 == 0 {
 						goto l36
 					}
-					goto l37
-				l35:
+					if v4 == 0 {
+						goto l37
+					}
+					goto l38
+				l36:
 					v6 = i32(0)
 					if v4 == 0 {
-						goto l38
+						goto l39
 					}
-					t55 := int32(mem[uint32(v8)])
-					t56 := int32(load32(mem, uint64(uint32(v5))+24))
-					t57 := int32(mem[uint32(t56)])
-					if t55 != t57 {
-						goto l38
+					t58 := int32(mem[uint32(v8)])
+					t59 := int32(load32(mem, uint64(uint32(v5))+24))
+					t60 := int32(mem[uint32(t59)])
+					if t58 != t60 {
+						goto l39
 					}
 				}
-			l36:
+			l37:
 				v6 = i32(0)
-				t58 := v1
-				var p59 int32
+				t61 := v1
+				var p62 int32
 				if uint32(v4) > uint32(i32(3)) {
-					p59 = 1
+					p62 = 1
 				}
-				if t58|p59 == 0 {
-					goto l38
+				if t61|p62 == 0 {
+					goto l39
 				}
-				t60 := v1
-				var p61 int32
+				t63 := v1
+				var p64 int32
 				if v4 != i32(5) {
-					p61 = 1
+					p64 = 1
 				}
-				if t60&p61 == 0 {
-					goto l34
+				if t63&p64 == 0 {
+					goto l35
 				}
-				t62 := int32(load32(mem, uint64(uint32(v5))+24))
-				v3 = t62
+				t65 := int32(load32(mem, uint64(uint32(v5))+24))
+				v3 = t65
 				{
 					if v2 != v4 {
 						if v2 == 0 {
-							goto l46
+							goto l47
 						}
 						if v4 == 0 {
-							goto l38
+							goto l39
 						}
 						v12 = v8 + v2
 						v1 = v8
-					l49:
+					l50:
 						{
 							v10 = v1 + i32(1)
-							t68 := int32(mem[uint32(v1)])
-							v9 = t68 & i32(255)
+							t71 := int32(mem[uint32(v1)])
+							v9 = t71 & i32(255)
 							v1 = v3
 							v7 = v4
-						l48:
+						l49:
 							{
-								t69 := int32(mem[uint32(v1)])
-								if t69 == v9 {
+								t72 := int32(mem[uint32(v1)])
+								if t72 == v9 {
 									v1 = v10
 									if v10 == v12 {
-										goto l46
+										goto l47
 									}
-									goto l49
+									goto l50
 								}
 								v1 = v1 + i32(1)
 								v7 = v7 + i32(-1)
 								if v7 != 0 {
-									goto l48
+									goto l49
 								}
-								goto l38
+								goto l39
 							}
 						}
 					}
 					v12 = i32(0)
 					v1 = i32(0)
-				l42:
+				l43:
 					{
 						if v2 != v1 {
-							goto l40
+							goto l41
 						}
 						v1 = v2
-						goto l41
-					l40:
-						v7 = v3 + v1
-						v9 = v8 + v1
-						v1 = v1 + i32(1)
-						t63 := int32(mem[uint32(v9)])
-						t64 := int32(mem[uint32(v7)])
-						if t63 == t64 {
-							goto l42
-						}
-					}
-					v11 = v3 + v1 + i32(-1)
-					v12 = v8 + v1 + i32(-1)
-				l41:
-					p65 := v2
-					if uint32(v1) > uint32(v2) {
-						p65 = v1
-					}
-					v10 = p65
-				l45:
-					{
-						if v10 == v1 {
-							if v12 == 0 {
-								goto l38
-							}
-							t70 := int32(mem[uint32(v11)])
-							v1 = t70
-							t71 := int32(mem[uint32(v12)])
-							m.fn184(v5+i32(32), t71)
-							mem = m.memory
-							t72 := int32(load32(mem, uint64(uint32(v5))+32))
-							if t72 != i32(1) {
-								goto l38
-							}
-							t73 := int32(load32(mem, uint64(uint32(v5))+40))
-							v7 = t73
-							t74 := int32(load32(mem, uint64(uint32(v5))+36))
-							v9 = t74
-							m.fn184(v5+i32(32), v1)
-							mem = m.memory
-							t75 := int32(load32(mem, uint64(uint32(v5))+32))
-							if t75 == 0 {
-								goto l38
-							}
-							t76 := int32(load32(mem, uint64(uint32(v5))+40))
-							t77 := v7
-							v1 = t76
-							p78 := v1 - v7
-							if uint32(v7) > uint32(v1) {
-								p78 = t77 - v1
-							}
-							t79 := int32(load32(mem, uint64(uint32(v5))+36))
-							t80 := v9
-							v1 = t79
-							p81 := v1 - v9
-							if uint32(v9) > uint32(v1) {
-								p81 = t80 - v1
-							}
-							if p78+p81 != i32(2) {
-								goto l37
-							}
-							goto l46
-						}
+						goto l42
+					l41:
 						v7 = v3 + v1
 						v9 = v8 + v1
 						v1 = v1 + i32(1)
 						t66 := int32(mem[uint32(v9)])
 						t67 := int32(mem[uint32(v7)])
-						if t66 != t67 {
-							goto l44
+						if t66 == t67 {
+							goto l43
 						}
-						goto l45
+					}
+					v11 = v3 + v1 + i32(-1)
+					v12 = v8 + v1 + i32(-1)
+				l42:
+					p68 := v2
+					if uint32(v1) > uint32(v2) {
+						p68 = v1
+					}
+					v10 = p68
+				l46:
+					{
+						if v10 == v1 {
+							if v12 == 0 {
+								goto l39
+							}
+							t73 := int32(mem[uint32(v11)])
+							v1 = t73
+							t74 := int32(mem[uint32(v12)])
+							m.fn184(v5+i32(32), t74)
+							mem = m.memory
+							t75 := int32(load32(mem, uint64(uint32(v5))+32))
+							if t75 != i32(1) {
+								goto l39
+							}
+							t76 := int32(load32(mem, uint64(uint32(v5))+40))
+							v7 = t76
+							t77 := int32(load32(mem, uint64(uint32(v5))+36))
+							v9 = t77
+							m.fn184(v5+i32(32), v1)
+							mem = m.memory
+							t78 := int32(load32(mem, uint64(uint32(v5))+32))
+							if t78 == 0 {
+								goto l39
+							}
+							t79 := int32(load32(mem, uint64(uint32(v5))+40))
+							t80 := v7
+							v1 = t79
+							p81 := v1 - v7
+							if uint32(v7) > uint32(v1) {
+								p81 = t80 - v1
+							}
+							t82 := int32(load32(mem, uint64(uint32(v5))+36))
+							t83 := v9
+							v1 = t82
+							p84 := v1 - v9
+							if uint32(v9) > uint32(v1) {
+								p84 = t83 - v1
+							}
+							if p81+p84 != i32(2) {
+								goto l38
+							}
+							goto l47
+						}
+						v7 = v3 + v1
+						v9 = v8 + v1
+						v1 = v1 + i32(1)
+						t69 := int32(mem[uint32(v9)])
+						t70 := int32(mem[uint32(v7)])
+						if t69 != t70 {
+							goto l45
+						}
+						goto l46
 					}
 				}
 			}
-		l38:
-			goto l50
-		l44:
-			if v12 == 0 {
-				goto l37
-			}
-		l46:
-			v7 = i32(1)
+		l39:
 			goto l51
-		l34:
-			p82 := i32(2)
-			if uint32(v4) < uint32(i32(12)) {
-				p82 = i32(1)
+		l45:
+			if v12 == 0 {
+				goto l38
 			}
-			v7 = p82
-			t83 := int32(load32(mem, uint64(uint32(v5))+24))
-			v3 = t83
+		l47:
+			v7 = i32(1)
+			goto l52
+		l35:
+			p85 := i32(2)
+			if uint32(v4) < uint32(i32(12)) {
+				p85 = i32(1)
+			}
+			v7 = p85
+			t86 := int32(load32(mem, uint64(uint32(v5))+24))
+			v3 = t86
 		}
-	l51:
+	l52:
 		v9 = v7 + i32(-1)
 		v1 = i32(0)
-	l53:
+	l54:
 		{
 			if v9 == v1 {
-				t89 := m.fn185(v8, v2, v3, v4, v7)
+				t92 := m.fn185(v8, v2, v3, v4, v7)
 				mem = m.memory
-				v6 = t89
-				goto l50
+				v6 = t92
+				goto l51
 			}
 			v6 = i32(1)
-			t84 := v8
-			t85 := v2
-			t86 := v3
-			t87 := v4
+			t87 := v8
+			t88 := v2
+			t89 := v3
+			t90 := v4
 			v1 = v1 + i32(1)
-			t88 := m.fn185(t84, t85, t86, t87, v1)
+			t91 := m.fn185(t87, t88, t89, t90, v1)
 			mem = m.memory
-			if t88 == 0 {
-				goto l53
+			if t91 == 0 {
+				goto l54
 			}
 		}
 		v7 = v1
-		goto l50
-	l37:
+		goto l51
+	l38:
 		v6 = i32(0)
-	l50:
+	l51:
 		{
 			{
-				t90 := int32(load32(mem, uint64(uint32(v5))+20))
-				v2 = t90
+				t93 := int32(load32(mem, uint64(uint32(v5))+20))
+				v2 = t93
 				if v2 == 0 {
-					goto l54
+					goto l55
 				}
-				t91 := int32(load32(mem, uint64(uint32(v5))+24))
-				v1 = t91
-				t92 := int32(load32(mem, uint32(v1+i32(-4))))
-				v4 = t92
+				t94 := int32(load32(mem, uint64(uint32(v5))+24))
+				v1 = t94
+				t95 := int32(load32(mem, uint32(v1+i32(-4))))
+				v4 = t95
 				v3 = v4 & i32(-8)
-				t93 := v3
+				t96 := v3
 				v4 = v4 & i32(3)
-				p94 := i32(8)
+				p97 := i32(8)
 				if v4 != 0 {
-					p94 = i32(4)
+					p97 = i32(4)
 				}
-				if uint32(t93) < uint32(p94+v2) {
+				if uint32(t96) < uint32(p97+v2) {
 					m.fn11(i32(132484), i32(46), i32(132532))
 					mem = m.memory
 					panic("unreachable")
 				}
 				if v4 == 0 {
-					goto l56
+					goto l57
 				}
 				if uint32(v3) > uint32(v2+i32(39)) {
 					m.fn11(i32(132548), i32(46), i32(132596))
 					mem = m.memory
 					panic("unreachable")
 				}
-			l56:
+			l57:
 				m.fn9(v1)
 				mem = m.memory
 			}
-		l54:
-			t95 := int32(load32(mem, uint64(uint32(v5))+8))
-			v2 = t95
+		l55:
+			t98 := int32(load32(mem, uint64(uint32(v5))+8))
+			v2 = t98
 			if v2 == 0 {
 				goto l1
 			}
-			t96 := int32(load32(mem, uint32(v8+i32(-4))))
-			v4 = t96
+			t99 := int32(load32(mem, uint32(v8+i32(-4))))
+			v4 = t99
 			v1 = v4 & i32(-8)
-			t97 := v1
+			t100 := v1
 			v4 = v4 & i32(3)
-			p98 := i32(8)
+			p101 := i32(8)
 			if v4 != 0 {
-				p98 = i32(4)
+				p101 = i32(4)
 			}
-			if uint32(t97) < uint32(p98+v2) {
+			if uint32(t100) < uint32(p101+v2) {
 				m.fn11(i32(132484), i32(46), i32(132532))
 				mem = m.memory
 				panic("unreachable")
 			}
 			if v4 == 0 {
-				goto l59
+				goto l60
 			}
 			if uint32(v1) > uint32(v2+i32(39)) {
 				m.fn11(i32(132548), i32(46), i32(132596))
 				mem = m.memory
 				panic("unreachable")
 			}
-		l59:
+		l60:
 			m.fn9(v8)
 			mem = m.memory
 			goto l1

@@ -23,8 +23,8 @@ pub(super) struct Recipe {
 }
 
 const COMPUTE_INTRODUCTION: &str = "With copartition installed, you can compute the partition:";
-const COMPUTE_CONDITION: &str = "key is the serialized key, exactly as it is sent, and partitions \
-    is the topic's current partition count";
+const COMPUTE_CONDITION: &str = "`key` is the serialized key, exactly as it is sent, and \
+    `partitions` is the topic's current partition count";
 const PYTHON_CODE: &str =
     "import copartition\n\npartition=copartition.partition(key, partitions, \"NAME\")";
 
@@ -35,7 +35,7 @@ static RECIPES: &[Recipe] = &[
         code: "#include <copartition_rdkafka.hpp>\n\n\
             copartition::set_partitioner(*conf, \"NAME\");",
         location: "before RdKafka::Producer::create; conf is the producer's RdKafka::Conf",
-        condition: "you also call it on each CONF_TOPIC, which inherits nothing from the producer",
+        condition: "you also call it on each topic configuration (`CONF_TOPIC`)",
         installs_drop_in: true,
     },
     Recipe {
@@ -50,8 +50,8 @@ if (cop_rdkafka_conf_set_partitioner(config.get_handle(), "NAME", COP_UNASSIGNED
     throw std::runtime_error(cop_error);
 }"#,
         location: "before you create the producer; config is its cppkafka::Configuration",
-        condition: "you also call cop_rdkafka_topic_conf_set_partitioner on the handle of each \
-            TopicConfiguration, which inherits nothing from the producer",
+        condition: "you also call `cop_rdkafka_topic_conf_set_partitioner` on the handle of each \
+            `TopicConfiguration`",
         installs_drop_in: true,
     },
     Recipe {

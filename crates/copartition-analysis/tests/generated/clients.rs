@@ -9,6 +9,11 @@ use copartition_analysis::{Settings, find_matching_settings};
 
 use super::page::table;
 
+/// What a cell of the README says if its client has a condition, which stands below the table.
+const README_POINTER: &str = "see below";
+/// What a cell in `docs/clients/` says if its client has a condition.
+const PAGE_POINTER: &str = "see [Pitfalls](#pitfalls)";
+
 /// The language and name of each client in the README's table.
 const README_CLIENTS: [(&str, &str); 11] = [
     ("Python", "confluent-kafka"),
@@ -87,7 +92,8 @@ pub(crate) fn readme_table() -> String {
             _ if matches_java(default) => format!("yes{}", since_suffix(default)),
             Keyed::Ignored(_) => "no: it ignores keys".into(),
             _ if name == "confluent-kafka-javascript" => {
-                "only with a `kafkaJS` block that is not empty".into()
+                "only with a non-empty `kafkaJS` block, as in `new Kafka({ kafkaJS: { brokers } })`"
+                    .into()
             }
             _ => "no".into(),
         };
@@ -97,7 +103,7 @@ pub(crate) fn readme_table() -> String {
         } else {
             java_setting(name)
         };
-        [language.into(), link, matches, to_set]
+        [language.into(), link, matches, to_set + &point_to_condition(name, README_POINTER)]
     });
     let header = "| language | client | matches Java? | to match Java, set |";
     format!("\n{}\n", table(header, rows.into_iter()))
@@ -141,14 +147,11 @@ fn default_row_cells(row: &Client) -> [String; 7] {
         let for_old_versions = java_setting_for_old_versions(row)
             .map(|setting| format!("; {setting}"))
             .unwrap_or_default();
-        format!(
-            "nothing to do{}{}{for_old_versions}",
-            since_suffix(row),
-            condition_suffix(row.condition())
-        )
+        format!("nothing to do{}{for_old_versions}", since_suffix(row))
     } else {
         java_setting(row.name)
     };
+    let to_match_java = to_match_java + &point_to_condition(row.name, PAGE_POINTER);
     let tested_with = match row.known {
         Known::Run(versions) => versions.into(),
         Known::Read { source, .. } => format!("not run, source read: {source}"),
@@ -217,20 +220,44 @@ fn java_setting(client: &str) -> String {
     match find_matching_settings(client, "java").unwrap() {
         Settings { client_row: Some(row), .. } => {
             let since = row.since.map_or_else(String::new, |since| format!(" ({since} and later)"));
-            format!("`{}`{since}{}", row.written, condition_suffix(row.condition()))
+            format!("`{}`{since}", row.written)
         }
-        Settings { hook: Some(hook), drop_in, condition, .. } => {
-            // A client with a drop-in has that code's condition, which the table does not show.
-            let condition = if drop_in.is_some() { None } else { condition };
-            format!("no setting; in code: {hook}{}", condition_suffix(condition))
-        }
+        Settings { hook: Some(hook), .. } => format!("no setting; in code: {hook}"),
         _ => "not possible".into(),
     }
 }
 
-/// Returns `, if CONDITION`, or an empty string if there is no condition.
-fn condition_suffix(condition: Option<&str>) -> String {
-    condition.map_or_else(String::new, |condition| format!(", if {condition}"))
+/// Returns what else must be true for a client to match Java in the way that its cell describes.
+fn java_condition(client: &str) -> Option<&'static str> {
+    match find_matching_settings(client, "java").unwrap() {
+        // This is the condition of the drop-in, which the tables do not show.
+        Settings { client_row: None, drop_in: Some(_), .. } => None,
+        Settings { condition, .. } => condition,
+    }
+}
+
+/// Returns `; POINTER` if the client has a condition, and otherwise an empty string.
+fn point_to_condition(client: &str, pointer: &str) -> String {
+    java_condition(client).map_or_else(String::new, |_| format!("; {pointer}"))
+}
+
+/// A condition from the catalogue, to which a table's cell points.
+pub(crate) struct Condition {
+    /// The page that must state the condition below its table.
+    pub(crate) path: String,
+    pub(crate) client: &'static str,
+    pub(crate) text: &'static str,
+}
+
+/// Returns the conditions of the README's table, and those of each page's table.
+pub(crate) fn conditions() -> Vec<Condition> {
+    let in_readme = README_CLIENTS.map(|(_, client)| ("README.md".to_string(), client));
+    let on_pages = PAGES.iter().flat_map(|page| {
+        default_rows(page.name).map(|row| (format!("docs/clients/{}.md", page.name), row.name))
+    });
+    let to_condition =
+        |(path, client)| Some(Condition { path, client, text: java_condition(client)? });
+    in_readme.into_iter().chain(on_pages).filter_map(to_condition).collect()
 }
 
 /// Returns `, since VERSION` if older versions did not match Java by default, or an empty string.

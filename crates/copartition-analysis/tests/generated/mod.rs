@@ -28,7 +28,7 @@ mod typescript;
 
 use copartition_analysis::schemas;
 
-use page::{assert_file, assert_part};
+use page::{assert_file, assert_part, repository_path};
 use shape::{Shape, parse_shapes};
 
 #[test]
@@ -75,6 +75,28 @@ fn every_client_is_on_a_page() {
 
     for (path, text) in clients::pages() {
         assert_part(&path, "clients", &text);
+    }
+}
+
+#[test]
+fn each_condition_is_explained_below_its_table() {
+    let to_letters = |text: &str| text.to_lowercase().replace(|c: char| !c.is_alphanumeric(), "");
+    let conditions = clients::conditions();
+    assert!(conditions.len() >= 20, "only {} conditions", conditions.len());
+
+    for clients::Condition { path, client, text } in conditions {
+        let page = std::fs::read_to_string(repository_path(&path)).unwrap();
+        let (_, below_table) = page.split_once("<!-- end of clients -->").unwrap();
+        let mut list_items =
+            below_table.split("\n- ").skip(1).filter_map(|item| item.split("\n\n").next());
+
+        // The prose is written by hand, so it is compared by the code in backticks.
+        let is_stated = list_items.any(|item| {
+            let mut code = text.split('`').skip(1).step_by(2);
+            to_letters(item).contains(&to_letters(client))
+                && code.all(|code| item.contains(&format!("`{code}`")))
+        });
+        assert!(is_stated, "{path} needs a list item that names {client}, and says: {text}");
     }
 }
 

@@ -3,7 +3,7 @@
 //!
 //! A *condition* is something else that must be true for the recommendation to work. If it is not
 //! true, the client silently uses different partitions. Each text is a clause that is printed after
-//! the words "only if".
+//! the words "only if", and has its code in backticks.
 
 use super::Client;
 use super::package::look_up;
@@ -12,60 +12,85 @@ use crate::{Partitioner, Reduction};
 /// The conditions for non-default settings, by client name.
 ///
 /// librdkafka keeps the partitioner in the topic configuration, and does not merge a topic handle's
-/// own configuration with the producer's (`rd_kafka_topic_new0`). These clients let a program pass
-/// such a configuration. ClickHouse reads a named collection instead of the server's settings, and
-/// Spring Cloud Stream has a second setting that bypasses the producer's partitioner.
+/// own configuration with the producer's (`rd_kafka_topic_new0`). Most of these clients let a
+/// program pass such a configuration. ClickHouse reads a named collection instead of the server's
+/// settings. Spring Cloud Stream's partition key never becomes the record's key.
 const SETTING_CONDITIONS: &[(&str, &str)] = &[
     (
         "librdkafka",
-        "each topic configuration for rd_kafka_topic_new or Topic::create has this setting too: it \
-         inherits nothing from the producer",
+        "each topic configuration that you pass to `rd_kafka_topic_new` or `Topic::create` has \
+         this setting too",
     ),
-    (
-        "cppkafka",
-        "each TopicConfiguration has this setting too: it inherits nothing from the producer",
-    ),
-    ("php-rdkafka", "each TopicConf has this setting too: it inherits nothing from the producer"),
+    ("cppkafka", "each `TopicConfiguration` has this setting too"),
+    ("php-rdkafka", "each `TopicConf` has this setting too"),
     (
         "confluent-kafka-go",
-        "each message has Partition: kafka.PartitionAny, and the setting is inside \
-         default.topic.config when that map exists",
+        "each message has `Partition: kafka.PartitionAny`, and any `default.topic.config` map has \
+         this setting too",
     ),
     (
         "confluent-kafka-javascript",
-        "partitioner is set in the topic configuration when a classic Producer has one, even {}",
+        "each topic configuration that you pass to a classic `Producer`, even `{}`, has this \
+         setting too",
     ),
-    ("clickhouse", "the setting is inside the named collection when a table is created from one"),
-    ("rdkafka-ruby", "the setting is also in topic_config: when produce has that argument"),
-    ("spring-cloud-stream", "partitionKeyExtractorName is unset too"),
+    ("clickhouse", "each named collection that a table uses has this setting too"),
+    ("rdkafka-ruby", "each `topic_config:` that you pass to `produce` has this setting too"),
+    (
+        "spring-cloud-stream",
+        "you send the value to partition by as the record's key, with `messageKeyExpression` or \
+         the header `KafkaHeaders.KEY`, and leave `partitionKeyExtractorName` unset",
+    ),
+    ("fluentd", "no event has a field named `partition`"),
+    ("kafka_ex", KAFKA_EX_CONDITION),
 ];
 
-/// The conditions for the default, by client name. These clients obey a partition that a program
-/// can set without meaning to: in Go, a field that is left out is partition 0.
+/// The conditions for the default, by client name. Most of these clients obey a partition that a
+/// program can set without meaning to: in Go, a field that is left out is partition 0.
 const DEFAULT_CONDITIONS: &[(&str, &str)] = &[
-    ("confluent-kafka-go", "each message has Partition: kafka.PartitionAny"),
-    ("spark", "the frame has no column named partition, which Spark's Kafka source creates"),
+    ("confluent-kafka-go", "each message has `Partition: kafka.PartitionAny`"),
+    ("spark", "the DataFrame has no column named `partition`, which Spark's Kafka source adds"),
+    ("spring-cloud-stream", "`partitionCount` is set to the topic's partition count"),
+    ("kafka-ts", "you send each message without a `partition` field. Consumed messages have one"),
+    ("fluentd", FLUENTD_KAFKA2_CONDITION),
+    ("kafka_ex", KAFKA_EX_CONDITION),
 ];
+
+/// The condition for Fluentd's output `kafka2`, which also hashes a separate partition key.
+const FLUENTD_KAFKA2_CONDITION: &str = "no event has a field named `partition` or `partition_key`";
+
+/// The condition for KafkaEx, which chooses one partition for a whole list of messages.
+const KAFKA_EX_CONDITION: &str = "all messages in one call of `produce` have the same key";
 
 /// The condition for aiokafka, which uses the hash as an index into a list that it builds from a
-/// set (aiokafka issue 1127).
-const AIOKAFKA_CONDITION: &str = "it runs on CPython: on PyPy, aiokafka does not sort the partitions, so keys \
-    can go to other ones";
+/// set. PyPy does not sort that set (aiokafka issue 1127).
+const AIOKAFKA_CONDITION: &str = "it runs on CPython, not on PyPy";
+
+/// The condition for Faust, whose other transport is librdkafka with its default partitioner.
+const FAUST_CONDITION: &str =
+    "it runs on CPython, and the broker's URL does not start with `confluent://`";
 
 /// The condition for FastStream, which passes a whole batch to aiokafka's `send_batch` and so
 /// chooses only one partition for it.
-const FASTSTREAM_CONDITION: &str = "it runs on CPython, and sends each record with publish: publish_batch and \
-    publishers with batch=True ignore keys, and put a whole batch on one partition";
+const FASTSTREAM_CONDITION: &str = "it runs on CPython, and you send each record with `publish`, \
+    not with `publish_batch` or `batch=True`";
 
 /// The conditions for drop-in partitioners, by client name.
 const DROP_IN_CONDITIONS: &[(&str, &str)] = &[
     ("debezium", CONNECT_CONDITION),
     ("faststream.kafka", FASTSTREAM_CONDITION),
+    ("faust", "the broker's URL does not start with `confluent://`"),
     ("kafka-connect", CONNECT_CONDITION),
-    ("platformatic", "the client has version 1.33.0 or later: older ones do not pass it the key"),
+    ("platformatic", "you use version 1.33.0 or later. Older ones do not pass it the key"),
 ];
 /// The condition for Kafka Connect, whose drop-in settings contain a placeholder.
-const CONNECT_CONDITION: &str = "you replace TOPIC with the name of the topic";
+const CONNECT_CONDITION: &str = "you replace `TOPIC` with the topic's name";
+
+/// The conditions for the user's own code in a hook, by client name.
+const HOOK_CONDITIONS: &[(&str, &str)] = &[
+    ("kafka_ex", KAFKA_EX_CONDITION),
+    ("lua-resty-kafka", "each call of `producer:new` in async mode has this option"),
+    ("materialize", "the other producer's key is exactly the text of the column that you hash"),
+];
 
 /// Returns the condition for a client's drop-in partitioner, if it has one.
 pub(super) fn for_drop_in(client: &str) -> Option<&'static str> {
@@ -77,20 +102,23 @@ pub(super) fn for_drop_in(client: &str) -> Option<&'static str> {
 pub(super) fn for_hook(client: &str, target: &Partitioner) -> Option<&'static str> {
     // The other hooks return a partition. goka's returns a hash, which goka reduces as Sarama does.
     if client != "goka" {
-        return None;
+        return look_up(HOOK_CONDITIONS, client);
     }
-    match target.rule()?.reduction() {
+    let rule = target.rule()?;
+    match rule.reduction() {
         Some(Reduction::Abs) => None,
-        Some(Reduction::Mask) => Some("the hasher clears the sign bit, with & 0x7fffffff"),
-        _ => Some("the hasher returns the partition itself, and not a hash"),
+        _ if rule.name() == "murmur2" => Some("the hasher returns `murmur2(key) & 0x7fffffff`"),
+        Some(Reduction::Mask) => {
+            Some("the hasher returns the other client's hash as `hash & 0x7fffffff`")
+        }
+        _ => Some("the hasher returns the partition itself, not a hash"),
     }
 }
 
 /// The conditions for frameworks that wrap a client, by package name.
 const FRAMEWORK_CONDITIONS: &[(&str, &str)] =
     &[("@nestjs/microservices", NESTJS_CONDITION), ("nestjs", NESTJS_CONDITION)];
-const NESTJS_CONDITION: &str =
-    "the line is in options.producer: NestJS silently ignores it in options itself";
+const NESTJS_CONDITION: &str = "the line is in `options.producer`, not directly in `options`";
 
 /// Returns what must be true for a framework to pass a partitioner on to the client inside it.
 pub(super) fn for_framework(package: &str) -> Option<&'static str> {
@@ -110,17 +138,18 @@ impl Client {
     pub fn condition(&self) -> Option<&'static str> {
         // aiokafka's condition applies to every client that is built on it, even by default.
         if self.partitioner == "aiokafka" {
-            return Some(if self.name == "faststream.kafka" {
-                FASTSTREAM_CONDITION
-            } else {
-                AIOKAFKA_CONDITION
+            return Some(match self.name {
+                "faststream.kafka" => FASTSTREAM_CONDITION,
+                "faust" => FAUST_CONDITION,
+                _ => AIOKAFKA_CONDITION,
             });
         }
-        // These settings do not depend on a topic configuration.
+        // These settings do not have the condition of their client's other settings.
         match (self.name, self.setting) {
             ("confluent-kafka-javascript", "kafkajs") => {
-                return Some("the kafkaJS block is not empty");
+                return Some("the `kafkaJS` block is not empty");
             }
+            ("fluentd", "murmur2") => return Some(FLUENTD_KAFKA2_CONDITION),
             ("rdkafka-ruby", setting) if setting.starts_with("partition_key") => return None,
             _ => {}
         }

@@ -17,11 +17,23 @@ const MAX_NAME_LENGTH: usize = 80;
 /// The letter keys of an English keyboard. Each row starts a little further right than the one
 /// above.
 const KEYBOARD: [&str; 3] = ["qwertyuiop", "asdfghjkl", "zxcvbnm"];
-/// Names of real tools, languages and hashes that look like a misspelled or shortened name of ours,
-/// and must not be corrected to it.
+/// Names of real tools, languages, hashes and settings that look like a misspelled or shortened name
+/// of ours, and must not be corrected to it. They are normalized, as .NET's
+/// `Partitioner.Murmur2Random` is here.
 const OTHER_NAMES: &[&str] = &[
-    "crc32c", "fnv1", "franz", "kafe", "murmur2a", "node", "python", "python3", "rskafka", "ruby",
-    "scala", "strimzi",
+    "crc32c",
+    "fnv1",
+    "franz",
+    "kafe",
+    "murmur2a",
+    "node",
+    "partitionermurmur2random",
+    "python",
+    "python3",
+    "rskafka",
+    "ruby",
+    "scala",
+    "strimzi",
 ];
 /// The minimum length of a prefix that [`find_completions`] completes.
 const MIN_PREFIX_LENGTH: usize = 4;

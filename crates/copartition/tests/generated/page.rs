@@ -46,6 +46,6 @@ pub(crate) fn table<const N: usize>(
     table
 }
 
-fn repository_path(path: &str) -> PathBuf {
+pub(crate) fn repository_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
