@@ -12,7 +12,7 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.TableJoined;
 
 /**
- * A topology for Kafka Streams 3 or 4 whose input topics are written by librdkafka.
+ * A topology for Kafka Streams 3 or 4 whose table of customers is written by librdkafka.
  *
  * <p>The default serdes must be {@link Serdes.StringSerde}. The value of an order is the key of its
  * customer.
@@ -45,11 +45,11 @@ final class ExampleTopology {
                 .toStream()
                 .to("joined-after-grouping");
 
-        // A foreign-key join needs the partitioner of each table.
-        var ofTables = new StreamsPartitioner<String, Void>("librdkafka", new StringSerializer());
-        TableJoined<String, String> both = TableJoined.with(ofTables, ofTables);
+        // A foreign-key join needs only the partitioner of the table that it looks up.
+        var lookUp = new StreamsPartitioner<String, Void>("librdkafka", new StringSerializer());
+        TableJoined<String, String> joined = TableJoined.with(null, lookUp);
         orderTable
-                .join(customers, customer -> customer, (customer, name) -> name, both)
+                .join(customers, customer -> customer, (customer, name) -> name, joined)
                 .toStream()
                 .to("joined-by-foreign-key");
     }

@@ -45,9 +45,13 @@ def inputs():
 
     customers = [*CUSTOMERS, b""]
     orders = [record(b"order-of-" + key, key) for key in customers]
+    orders += [record(b"", CUSTOMERS[0]), record(None, CUSTOMERS[1])]
+    # The joins must not depend on who wrote an order, so Java writes the first half of them.
+    by_java = [Record(it.key, it.value, java(it.key, N), now) for it in orders[:15]]
     return {
         "customers": [record(key, b"name of " + key, minutes_ago=60) for key in customers],
-        "orders": [*orders, record(b"", CUSTOMERS[0]), record(None, CUSTOMERS[1])],
+        "orders": by_java + orders[15:],
+        "orders-by-librdkafka": orders,
         "clicks": [
             record(key, b"click", minutes_ago=5 * (WINDOWS - window))
             for window in range(WINDOWS)
@@ -111,7 +115,7 @@ def placed(records, window_bytes=0):
 
 def test_an_output_has_its_keys_where_librdkafka_puts_them_and_keeps_a_null_key(run):
     copied = run.topics["orders-copy"]
-    assert placed(copied) == placed(run.topics["orders"])
+    assert placed(copied) == placed(run.topics["orders-by-librdkafka"])
     assert [it.value for it in copied if it.key is None] == [CUSTOMERS[1]]
 
 
