@@ -90,7 +90,8 @@ export class Partitioner {
    * column's memory is not copied, unless threads share it.
    *
    * **kafkajs drops a record whose partition is -1, and reports no error.** In its messages, write
-   * `placed[i] === -1 ? { key, value } : { key, value, partition: placed[i] }`.
+   * `placed[i] === -1 ? { key, value } : { key, value, partition: placed[i] }`. Build them with
+   * `keys.map`, because the `map` of an `Int32Array` turns each message into 0.
    *
    * If offsets, bitmap or dictionary of a column point outside its memory, that is an error.
    *

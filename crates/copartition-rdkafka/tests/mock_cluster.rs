@@ -175,7 +175,7 @@ fn a_future_producer_sends_to_computed_partitions() -> Result<(), Box<dyn std::e
     let topic = &cluster.create_topic(12);
 
     let metadata = producer.client().fetch_metadata(Some(topic), Duration::from_secs(10))?;
-    let [orders] = metadata.topics() else { return Err("no such topic".into()) };
+    let [orders] = metadata.topics() else { return Err("no metadata".into()) };
     let n = PartitionCount::try_from(i32::try_from(orders.partitions().len())?)?;
     let java = copartition::Partitioner::named("java")?;
 

@@ -192,7 +192,7 @@ def partitioner(
     `partitioner` is `client[@version][:setting]`, as `copartition.partitioners()` lists them.
     `unassigned` is what to do with unassigned records: `client` uses kafka-python's own partitioner
     for records without a key; `round_robin` uses one partition after the other, and `sticky` one
-    partition until a batch is full (kafka-python 3) or for 10 ms; `error` raises `Error` with the
+    partition until the next batch (kafka-python 3) or for 10 ms; `error` raises `Error` with the
     code `unassigned`.
 
     `topics` maps exact topic names to their own partitioners. `partitioner` is then required, and
