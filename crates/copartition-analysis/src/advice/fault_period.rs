@@ -92,6 +92,13 @@ impl FaultPeriod {
         if self.are_keys_moving {
             text += "; keys are still moving";
         }
+        if self.kind == FindingKind::TwoKeyForms
+            && let Some(largest) =
+                health.key_forms.ids_in_two_forms.iter().max_by_key(|pair| pair.ids)
+            && largest.has_sampled_times
+        {
+            text += " (in a sample)";
+        }
         Some(text)
     }
 

@@ -46,6 +46,9 @@ pub struct TwoEncodings {
     /// Whether the two forms are JSON with different escapes.
     #[serde(skip)]
     pub(crate) differs_in_escapes: bool,
+    /// Whether the forms' times come from only a sample of the duplicate ids.
+    #[serde(skip)]
+    pub(crate) has_sampled_times: bool,
 }
 
 /// The keys of a topic that are serialized in the same way.
@@ -133,6 +136,7 @@ impl TwoEncodings {
             forms: vec![older, newer],
             hint: duplicates.hint(),
             differs_in_escapes: duplicates.differs_in_escapes(),
+            has_sampled_times: duplicates.is_estimate && duplicates.has_partial_spelling(),
         }
     }
 

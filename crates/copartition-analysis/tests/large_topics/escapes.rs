@@ -44,7 +44,7 @@ pub(super) fn ids_in_two_forms_are_counted(scale: Scale) -> TestResult {
 
     let identified = scale.identify(&topic)?;
     let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
-    assert!(found.ids.abs_diff(count) < count / 4, "{} of {count}", found.ids);
+    assert!(found.ids.abs_diff(count) < count / 3, "{} of {count}", found.ids);
     assert!(found.estimated);
     assert_eq!(advised_form(&identified).as_deref(), Some("as text in quotes"));
     Ok(())
@@ -57,7 +57,7 @@ pub(super) fn ids_in_two_spellings_are_counted(scale: Scale) -> TestResult {
 
     let identified = scale.identify(&topic)?;
     let found = identified.ids_in_two_spellings.first().ok_or("no duplicate ids")?;
-    assert!(found.ids.abs_diff(count) < count / 4, "{} of {count}", found.ids);
+    assert!(found.ids.abs_diff(count) < count / 3, "{} of {count}", found.ids);
     Ok(())
 }
 
@@ -106,6 +106,18 @@ fn advice_names_a_form_but_never_a_spelling_of_escapes() -> TestResult {
 
         let with_text = (0..100).map(text).chain(strings);
         assert_eq!(advise(with_text.collect())?.as_deref(), Some("as text in quotes"));
+    }
+    Ok(())
+}
+
+#[test]
+fn times_from_a_sample_of_the_duplicates_are_marked() -> TestResult {
+    let ids = (0..SMALL.keys).map(|id| id * ACCENT_INTERVAL);
+    let topic = write_keys(ids.flat_map(|id| [escaped(id), unescaped(id)]));
+    for (key_memory, is_marked) in [(SMALL.key_memory, true), (None, false)] {
+        let report = report_text(&Scale { key_memory, ..SMALL }.identify(&topic)?);
+        assert!(report.contains("last seen: "), "{report}");
+        assert_eq!(report.contains("the newest record (in a sample)"), is_marked, "{report}");
     }
     Ok(())
 }

@@ -43,7 +43,7 @@ impl DuplicateIds {
     }
 
     /// Returns whether the keys differ in a [partial](Spelling::is_partial) spelling.
-    pub(super) fn has_partial_spelling(&self) -> bool {
+    pub(crate) fn has_partial_spelling(&self) -> bool {
         self.spelling().is_some_and(|spelling| spelling.is_partial)
     }
 
