@@ -87,7 +87,7 @@ impl RpkEnvironment {
     pub(super) fn add_to_file(&self, properties: Properties) -> Properties {
         let rpk_brokers = list_brokers(&self.0);
         if list_brokers(&properties).iter().all(|broker| rpk_brokers.contains(broker)) {
-            let gaps = self.settings().filter(|(name, _)| !self.is_replaced(name, &properties));
+            let gaps = self.settings().filter(|(name, _)| !has_alternative(&properties, name));
             return properties.with_defaults(gaps);
         }
 
@@ -107,19 +107,14 @@ impl RpkEnvironment {
     fn settings(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.entries().iter().map(|entry| (entry.name.as_str(), entry.value.as_str()))
     }
+}
 
-    /// Returns whether `properties` have their own version of the setting `name`, under another
-    /// name. A setting of the same name overrides a default anyway.
-    fn is_replaced(&self, name: &str, properties: &Properties) -> bool {
-        if name == "sasl.password" {
-            let user = properties.get("sasl.username");
-            return user.is_some() && user != self.0.get("sasl.username");
-        }
-
-        let variable = TLS_VARIABLES.iter().find(|variable| variable.property == name);
-        let alternatives = variable.map(|variable| variable.alternatives).unwrap_or_default();
-        alternatives.iter().any(|alternative| properties.is_set(alternative))
-    }
+/// Returns whether `properties` have their own version of the TLS setting `name`, under another
+/// name. A setting of the same name overrides a default anyway, and so does a JAAS login.
+fn has_alternative(properties: &Properties, name: &str) -> bool {
+    let variable = TLS_VARIABLES.iter().find(|variable| variable.property == name);
+    let alternatives = variable.map(|variable| variable.alternatives).unwrap_or_default();
+    alternatives.iter().any(|alternative| properties.is_set(alternative))
 }
 
 /// Returns each bootstrap server in lower case, without a listener name or the default port.

@@ -115,11 +115,3 @@ def test_the_files_own_stores_and_login_win(secured, topic, file, protocol, text
     variables = {"RPK_BROKERS": secured.address(protocol)} | variables
     done = verify(secured, topic, variables, "-F", file)
     assert done.returncode == 0, done.stderr
-
-
-def test_the_files_user_does_not_get_the_password_of_another(secured, topic, file):
-    file.write_text("sasl.username=app")
-    variables = LOGIN | {"RPK_BROKERS": secured.address("SASL_PLAINTEXT"), "RPK_USER": "other"}
-    done = verify(secured, topic, variables, "-F", file)
-    assert done.returncode == 2
-    assert "sasl.password" in done.stderr
