@@ -150,7 +150,7 @@ fn a_condition_is_given_only_where_the_client_can_ignore_the_advice() {
         ("clickhouse", "librdkafka", None),
         ("rdkafka-ruby", "java", Some("topic_config:")),
         ("rdkafka-ruby", "rdkafka-ruby:partition_key_murmur2_random", None),
-        ("spring-cloud-stream", "java", Some("record's key, with `messageKeyExpression`")),
+        ("spring-cloud-stream", "java", Some("partition by, with `messageKeyExpression`")),
         ("spring-cloud-stream", "spring-cloud-stream", Some("`partitionCount`")),
         ("fluentd", "java", Some("field named `partition`")),
         ("fluentd", "ruby-kafka", Some("`partition` or `partition_key`")),

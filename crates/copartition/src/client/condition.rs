@@ -37,8 +37,8 @@ const SETTING_CONDITIONS: &[(&str, &str)] = &[
     ("rdkafka-ruby", "each `topic_config:` that you pass to `produce` has this setting too"),
     (
         "spring-cloud-stream",
-        "you send the value to partition by as the record's key, with `messageKeyExpression` or \
-         the header `KafkaHeaders.KEY`, and leave `partitionKeyExtractorName` unset",
+        "you set each record's key to the id that you partition by, with `messageKeyExpression` \
+         or the header `KafkaHeaders.KEY`, and leave `partitionKeyExtractorName` unset",
     ),
     ("fluentd", "no event has a field named `partition`"),
     ("kafka_ex", KAFKA_EX_CONDITION),
@@ -49,8 +49,11 @@ const SETTING_CONDITIONS: &[(&str, &str)] = &[
 const DEFAULT_CONDITIONS: &[(&str, &str)] = &[
     ("confluent-kafka-go", "each message has `Partition: kafka.PartitionAny`"),
     ("spark", "the DataFrame has no column named `partition`, which Spark's Kafka source adds"),
-    ("spring-cloud-stream", "`partitionCount` is set to the topic's partition count"),
-    ("kafka-ts", "you send each message without a `partition` field. Consumed messages have one"),
+    (
+        "spring-cloud-stream",
+        "`partitionCount` is the topic's partition count, or it sends with `StreamBridge`",
+    ),
+    ("kafka-ts", "messages are sent without the `partition` field that consumed messages have"),
     ("fluentd", FLUENTD_KAFKA2_CONDITION),
     ("kafka_ex", KAFKA_EX_CONDITION),
 ];
