@@ -12,7 +12,7 @@ import org.apache.kafka.streams.kstream.Repartitioned;
 import org.apache.kafka.streams.kstream.TableJoined;
 
 /**
- * A topology for Kafka Streams 3 or 4 whose table of customers is written by librdkafka.
+ * A topology for Kafka Streams 3.9 or 4 whose table of customers is written by librdkafka.
  *
  * <p>The default serdes must be {@link Serdes.StringSerde}. The value of an order is the key of its
  * customer.
