@@ -18,7 +18,7 @@ use copartition_analysis::{
     CoPartitioned, KeyDisplay, MoveCounter, Partitioning, SpreadOptions, TopicWatcher,
 };
 
-use super::{TestResult, ToReport, Topic, user_keys};
+use super::{TestResult, ToReport, Topic, html_text, user_keys};
 
 /// The internal topics in `topics.csv`, each with the name of its hashed form.
 const INTERNAL_TOPICS: [(&str, &str); 10] = [
@@ -109,6 +109,8 @@ fn a_plain_producers_record_in_an_internal_topic_is_found() -> TestResult {
                 Some(key)
             );
             assert!(verified.fixes.is_empty(), "no setting helps");
+            let steps = html_text(&verified.report());
+            assert!(steps.contains("timestamps lag, add -o -N"), "{steps}");
             assert_eq!(topic.identify()?.report().severity(), Severity::Failure, "{name}");
             assert_eq!(count_wrong_in_watch(&topic)?, 1, "{name}");
         }
