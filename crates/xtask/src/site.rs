@@ -32,9 +32,12 @@ const WASM_MODULES: [(&str, &[&str], &[&str]); 2] = [
 ];
 
 /// The rustc options for the module that the page waits for. A call is small in WebAssembly, so LLVM
-/// inlines too much by default, and its loop strength reduction adds code too.
-const MIN_SIZE_OPTIONS: [&str; 2] =
-    ["-Cllvm-args=-inline-call-penalty=5", "-Cllvm-args=-disable-lsr"];
+/// inlines too much by default, and two of its loop optimizations add code too.
+const MIN_SIZE_OPTIONS: [&str; 3] = [
+    "-Cllvm-args=-inline-call-penalty=5",
+    "-Cllvm-args=-disable-lsr",
+    "-Cllvm-args=-disable-machine-licm",
+];
 
 /// The README at the root of the checkout.
 const README: &str = "README.md";
@@ -64,15 +67,15 @@ pub fn build_interactive_page(workspace: &Workspace, destination: &Path) -> Resu
     for file in COPIED_FILES {
         copy(&workspace.path("site").join(file), &destination.join(file))?;
     }
+    let report_style = workspace.path("crates/copartition-analysis/src/report/style.css");
     let esbuild = npm::install_tools(workspace, "web")?.join("node_modules/.bin/esbuild");
     run(workspace
         .command(esbuild)
         .current_dir(workspace.path("site"))
         .args(MINIFIED_FILES)
-        .args(["--minify-whitespace", &format!("--outdir={}", destination.display())]))?;
+        .arg(format!("report={}", report_style.display()))
+        .args(["--minify", &format!("--outdir={}", destination.display())]))?;
 
-    let report_style = workspace.path("crates/copartition-analysis/src/report/style.css");
-    copy(&report_style, &destination.join("report.css"))?;
     let example = workspace.path("examples/data/payments-switched.ndjson");
     copy(&example, &destination.join("example.ndjson"))
 }
