@@ -3,7 +3,7 @@
 import subprocess
 
 import pytest
-from copy_lab import numbered
+from copy_lab import Record
 from login_files import KEY, SASL, SASL_SSL, SSL, TRUST, plain
 from secured import SECRET
 from staged import CLI
@@ -22,7 +22,7 @@ NOTE = "not using rpk's login and TLS variables"
 
 @pytest.fixture(scope="module")
 def topic(secured):
-    return secured.lab.topic(1, numbered(0, 20))
+    return secured.lab.topic(1, [Record(b"user-%d" % number, b"") for number in range(20)])
 
 
 @pytest.fixture
