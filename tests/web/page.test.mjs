@@ -175,12 +175,14 @@ test('the page answers without a network after it was opened once', async () => 
 test('everybody can use it, on a phone and on a screen, in light and in dark', async () => {
   for (const colorScheme of ['light', 'dark']) {
     for (const [device, width, height] of [['phone', 390, 844], ['screen', 1280, 900]]) {
-      const page = await open({ colorScheme, viewport: { width, height } })
+      // A result that is still fading in would have too little contrast.
+      const page = await open({ colorScheme, viewport: { width, height }, reducedMotion: 'reduce' })
       const picture = (name) => ({ path: `${PAGE}-pictures/${device}-${colorScheme}-${name}.png` })
       await page.screenshot(picture('first'))
       await drop(page, EXAMPLE)
       await page.screenshot({ ...picture('all'), fullPage: true })
       await page.$$eval('details', (all) => all.forEach((details) => { details.open = true }))
+      await page.waitForSelector('#other-bytes .verdict')
       await answered(page)
       await page.evaluate(axe)
       const { violations, passes } = await page.evaluate(() => window.axe.run())
