@@ -37,6 +37,12 @@ fn advised_form(identified: &Identified) -> Option<String> {
     Some(rest.split_once('.')?.0.into())
 }
 
+/// Returns how far an estimate may be from `count`. The smallest scale has so little memory that
+/// chance alone can move an estimate by a quarter.
+fn max_error(scale: Scale, count: usize) -> usize {
+    if scale.keys == SMALL.keys { count / 3 } else { count / 4 }
+}
+
 pub(super) fn ids_in_two_forms_are_counted(scale: Scale) -> TestResult {
     let count = scale.keys / 2;
     let keys = (0..scale.keys).map(escaped).chain((0..count).map(text));
@@ -44,7 +50,7 @@ pub(super) fn ids_in_two_forms_are_counted(scale: Scale) -> TestResult {
 
     let identified = scale.identify(&topic)?;
     let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
-    assert!(found.ids.abs_diff(count) < count / 3, "{} of {count}", found.ids);
+    assert!(found.ids.abs_diff(count) < max_error(scale, count), "{} of {count}", found.ids);
     assert!(found.estimated);
     assert_eq!(advised_form(&identified).as_deref(), Some("as text in quotes"));
     Ok(())
@@ -57,7 +63,7 @@ pub(super) fn ids_in_two_spellings_are_counted(scale: Scale) -> TestResult {
 
     let identified = scale.identify(&topic)?;
     let found = identified.ids_in_two_spellings.first().ok_or("no duplicate ids")?;
-    assert!(found.ids.abs_diff(count) < count / 3, "{} of {count}", found.ids);
+    assert!(found.ids.abs_diff(count) < max_error(scale, count), "{} of {count}", found.ids);
     Ok(())
 }
 
@@ -70,6 +76,13 @@ pub(super) fn producer_without_escapes_has_stopped(scale: Scale) -> TestResult {
     assert_eq!(finding, Some((FindingKind::TwoKeyForms, Some(false))));
     assert_eq!(advised_form(&identified), None);
     Ok(())
+}
+
+#[test]
+fn ids_are_counted_with_30000_keys_and_default_options() -> TestResult {
+    let scale = Scale { keys: 30_000, key_memory: None };
+    ids_in_two_forms_are_counted(scale)?;
+    ids_in_two_spellings_are_counted(scale)
 }
 
 #[test]
