@@ -92,7 +92,7 @@ pub(crate) fn readme_table() -> String {
             _ if matches_java(default) => format!("yes{}", since_suffix(default)),
             Keyed::Ignored(_) => "no: it ignores keys".into(),
             _ if name == "confluent-kafka-javascript" => {
-                "only with a non-empty `kafkaJS` block, as in `new Kafka({ kafkaJS: { brokers } })`"
+                "only with a non-empty `kafkaJS` option, as in `new Kafka({ kafkaJS: { brokers } })`"
                     .into()
             }
             _ => "no".into(),
