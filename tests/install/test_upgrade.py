@@ -18,7 +18,7 @@ from user import ROOT, TOOLS, copy_checkout
 
 pytestmark = [pytest.mark.git, pytest.mark.slow]
 
-OLD_COMMIT, OLD_VERSION = "95a86e4e", "0.1.7"
+OLD_COMMIT, OLD_VERSION = "294f831f", "0.1.8"
 MANIFEST = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))
 NEW_VERSION = MANIFEST["workspace"]["package"]["version"]
 NEW_HINT = "the new build suggests"
