@@ -338,13 +338,7 @@ typedef struct {
   /**
    * How to handle unassigned records: a cop_unassigned value.
    */
-#ifdef __GNUC__
-  __extension__ /* C99 has no anonymous unions. */
-#endif
-  union {
-    uint32_t unassigned;
-    uint32_t unkeyed; /* Deprecated. */
-  };
+  uint32_t unassigned;
   /**
    * Chooses a random partition for COP_UNASSIGNED_CLIENT and COP_UNASSIGNED_STICKY.
    */
@@ -898,14 +892,3 @@ cop_status cop_rdkafka_callback_find(const cop_partitioner *partitioner,
 #endif  // __cplusplus
 
 #endif  /* COPARTITION_H */
-
-
-/* Deprecated names, kept so that existing programs still compile. */
-#define cop_unkeyed cop_unassigned
-#define COP_UNKEYED COP_UNASSIGNED
-#define COP_UNKEYED_CLIENT COP_UNASSIGNED_CLIENT
-#define COP_UNKEYED_ROUND_ROBIN COP_UNASSIGNED_ROUND_ROBIN
-#define COP_UNKEYED_STICKY COP_UNASSIGNED_STICKY
-#define COP_UNKEYED_ERROR COP_UNASSIGNED_ERROR
-#define COP_STATUS_UNKNOWN_UNKEYED COP_STATUS_UNKNOWN_UNASSIGNED
-

@@ -17,21 +17,6 @@ use snapbox::Data;
 const FIRST_PART_NAMES: [&str; 5] =
     ["COP_UNASSIGNED", "cop_status", "cop_partitioner_find", "cop_partition", "cop_status_message"];
 
-/// The `unassigned` field of `cop_rdkafka_state`, as cbindgen writes it.
-const UNASSIGNED_FIELD: &str = "  uint32_t unassigned;\n";
-
-/// The replacement for [`UNASSIGNED_FIELD`], which also declares the deprecated name `unkeyed`.
-/// cbindgen cannot give a field a second name, and a macro would also rename users' variables.
-const UNASSIGNED_FIELD_WITH_ALIAS: &str = "\
-#ifdef __GNUC__
-  __extension__ /* C99 has no anonymous unions. */
-#endif
-  union {
-    uint32_t unassigned;
-    uint32_t unkeyed; /* Deprecated. */
-  };
-";
-
 #[test]
 fn the_header_matches_the_library() {
     let crate_directory = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -41,7 +26,6 @@ fn the_header_matches_the_library() {
     // without the text that surrounds the declarations.
     let mut first_part_config = config.clone();
     first_part_config.header = None;
-    first_part_config.trailer = None;
     first_part_config.after_includes = None;
     first_part_config.include_guard = None;
     first_part_config.autogen_warning = None;
@@ -50,8 +34,7 @@ fn the_header_matches_the_library() {
 
     config.export.exclude.extend(FIRST_PART_NAMES.map(String::from));
     let header = run_cbindgen(config, &["src/lib.rs"]).replace("@FIRST_PART@", &first_part);
-    let header = templates::with_version(&header) + "\n";
-    let header = header.replace(UNASSIGNED_FIELD, UNASSIGNED_FIELD_WITH_ALIAS);
+    let header = templates::with_version(&header);
 
     let committed =
         Data::read_from(&crate_directory.join("../../include/copartition.h"), None).raw();
