@@ -1,9 +1,6 @@
-"""Follows the advice in warnings and errors, and checks the errors that a task queue rebuilds."""
+"""Follows the advice in errors, and checks the errors that a task queue rebuilds."""
 
 import re
-import subprocess
-import sys
-from pathlib import Path
 from typing import Any
 
 import confluent_kafka
@@ -29,38 +26,46 @@ def suggested_names(message: object) -> list[str]:
 
 
 @pytest.mark.parametrize("create", [confluent.Producer, confluent.SerializingProducer])
-def test_the_warning_for_a_missing_name_has_both_lines(create: Any) -> None:
-    with pytest.warns(FutureWarning) as caught:
-        unnamed = create(MOCK)
-    [warning] = caught
-    assert warning.filename == __file__
-    same, plain = (create(MOCK, partitioner=name) for name in suggested_names(warning.message))
-    assert placements(same) == placements(unnamed)
-    assert placements(plain) == placements(confluent_kafka.Producer(MOCK))
+@pytest.mark.parametrize("options", [{}, {"topics": None}, {"partitioner": None}])
+def test_a_producer_needs_a_name_or_topics(create: Any, options: dict[str, None]) -> None:
+    advice = r"partitioner='java' .* topics=\{'orders': 'java'\} .* topics=\{\}"
+    with pytest.raises(TypeError, match=advice):
+        create(MOCK, **options)
+
+    java = placements(confluent_kafka.Producer(MOCK | {"partitioner": "murmur2_random"}))
+    plain = placements(confluent_kafka.Producer(MOCK))
+    assert java != plain
+    assert placements(create(MOCK, partitioner="java")) == java
+    assert placements(create(MOCK, topics={"t": "java"})) == java
+    assert placements(create(MOCK, topics={"orders": "java"})) == plain
+    assert placements(create(MOCK, topics={})) == plain
 
 
-def test_the_warning_is_shown_once_also_outside_the_main_module(tmp_path: Path) -> None:
-    service = "import copartition\nfor _ in range(3): copartition.confluent.Producer(log_level=0)"
-    (tmp_path / "service.py").write_text(service)
-    command = [sys.executable, "-c", "import sys; sys.path.append('.'); import service"]
-    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
-    assert done.stderr.count("service.py:2: FutureWarning") == 1
-
-
-@pytest.mark.parametrize("setting", ["consistent_random", "murmur2", "fnv1a_random"])
-def test_the_error_for_a_partitioner_in_conf_suggests_its_equivalent(setting: str) -> None:
-    conf = MOCK | {"partitioner": setting}
-    with pytest.raises(ValueError, match=f"'librdkafka:{setting}'") as caught:
-        confluent.Producer(conf)
-    [name] = suggested_names(caught.value)
-    ours = confluent.Producer(MOCK, partitioner=name)
+@pytest.mark.parametrize(
+    ("settings", "equivalent"),
+    [
+        ({"partitioner": "consistent_random"}, "librdkafka:consistent_random"),
+        ({"partitioner": "murmur2"}, "librdkafka:murmur2"),
+        ({"topic.partitioner": "fnv1a_random"}, "librdkafka:fnv1a_random"),
+        ({"partitioner": "murmur2", "topic.partitioner": "fnv1a"}, "librdkafka:fnv1a"),
+        ({"topic.partitioner": "fnv1a", "partitioner": "murmur2"}, "librdkafka:murmur2"),
+    ],
+)
+def test_the_error_for_a_partitioner_in_conf_suggests_its_equivalent(
+    settings: dict[str, str], equivalent: str
+) -> None:
+    conf = MOCK | settings
+    with pytest.raises(ValueError, match="conf must be without") as caught:
+        confluent.Producer(conf, partitioner="java")
+    assert suggested_names(caught.value) == [equivalent]
+    ours = confluent.Producer(MOCK, partitioner=equivalent)
     assert placements(ours) == placements(confluent_kafka.Producer(conf))
 
 
 @pytest.mark.parametrize(("setting", "names"), [("sarama", ["sarama"]), ("mumur", [])])
 def test_only_a_valid_name_is_suggested(setting: str, names: list[str]) -> None:
     with pytest.raises(ValueError, match="conf must be without partitioner") as caught:
-        confluent.Producer({"partitioner": setting})
+        confluent.Producer({"partitioner": setting}, partitioner="java")
     assert suggested_names(caught.value) == names
 
 

@@ -408,31 +408,11 @@ def test_a_serializing_producer_speaks_the_partitioner_that_it_is_given() -> Non
 
 
 @pytest.mark.parametrize("make", [confluent.Producer, confluent.SerializingProducer])
-def test_a_partitioner_in_the_conf_is_refused_with_the_remedy(make: Any) -> None:
-    for conf in ({"partitioner": "murmur2"}, {"default.topic.config": {"partitioner": "murmur2"}}):
-        with pytest.raises(ValueError, match="conf must be without partitioner, got 'murmur2'"):
+@pytest.mark.parametrize("name", ["partitioner", "topic.partitioner"])
+def test_a_partitioner_in_the_conf_is_refused_with_the_remedy(make: Any, name: str) -> None:
+    for conf in ({name: "murmur2"}, {"default.topic.config": {name: "murmur2"}}):
+        with pytest.raises(ValueError, match=f"conf must be without {name}, got 'murmur2'"):
             make(MOCK | conf, partitioner="java")
-
-
-def test_the_other_spelling_of_partitioner_is_ignored_with_a_warning(murmur2: str) -> None:
-    other = {"topic.partitioner": "fnv1a"}
-    for conf in (other, {"default.topic.config": other}):
-        with pytest.warns(UserWarning, match="topic.partitioner='fnv1a' has no effect") as caught:
-            producer = confluent.Producer(MOCK | conf, partitioner=murmur2)
-        assert caught[0].filename == __file__
-        delivered = Delivered()
-        for key in USERS:
-            producer.produce("orders", key=key, on_delivery=delivered)
-        assert dict(delivered.of(producer)) == USERS
-
-
-@pytest.mark.parametrize("make", [confluent.Producer, confluent.SerializingProducer])
-def test_the_deprecated_default_partitioner_is_java(make: Any) -> None:
-    with pytest.warns(FutureWarning):
-        producer, delivered = make(MOCK), Delivered()
-    for key in USERS:
-        producer.produce("orders", key=key, on_delivery=delivered)
-    assert dict(delivered.of(producer)) == USERS
 
 
 def test_a_producer_leaves_nothing_behind() -> None:

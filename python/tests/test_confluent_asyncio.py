@@ -89,3 +89,23 @@ for create in (AIOProducer, AsyncSerializingProducer):
 """
     printed = subprocess.check_output([sys.executable, "-c", program], text=True)
     assert printed.count('pip install --upgrade "confluent-kafka<3"') == 2
+
+
+@pytest.mark.parametrize("create", [confluent.AIOProducer, confluent.AsyncSerializingProducer])
+def test_a_producer_needs_topics_or_exactly_one_partitioner(create: Any) -> None:
+    async def open_producer(conf: dict[str, Any], **options: Any) -> Any:
+        producer = create(conf, **options)
+        return producer if create is confluent.AIOProducer else await producer
+
+    async def check() -> None:
+        for options in ({}, {"topics": None}):
+            with pytest.raises(TypeError, match="needs partitioner or topics"):
+                await open_producer(MOCK, **options)
+        with pytest.raises(ValueError, match=r"conf must be without topic\.partitioner"):
+            await open_producer(MOCK | {"topic.partitioner": "fnv1a"}, partitioner="java")
+
+        async with await open_producer(MOCK, topics={"orders": "java"}) as producer:
+            await assert_places_like(producer, "orders", confluent_kafka.murmur2)
+            await assert_places_like(producer, "other", confluent_kafka.consistent)
+
+    asyncio.run(check())

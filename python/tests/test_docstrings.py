@@ -13,12 +13,11 @@ import copartition
 from copartition import aiokafka, confluent, kafka_python
 from copartition._result import Answer, Result
 
-DEPRECATED = ("doctor", "missing_key", "missing_key_differs", "moves", "split")
 MODULES = (copartition.assign, copartition.key, aiokafka, confluent, kafka_python)
 PUBLIC: dict[str, object] = {
     name: getattr(copartition, name)
     for name in copartition.__all__
-    if name not in ("KeyFormat", "__version__", *DEPRECATED)
+    if name not in ("KeyFormat", "__version__")
 }
 PUBLIC |= {
     f"{module.__name__.removeprefix('copartition.')}.{name}": getattr(module, name)
@@ -40,7 +39,7 @@ MEMBERS = {
         Result,
     )
     for name, member in vars(owner).items()
-    if not name.startswith("_") and name not in DEPRECATED
+    if not name.startswith("_")
 }
 
 MEMBERS |= {

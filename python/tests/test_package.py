@@ -95,7 +95,7 @@ from unittest import mock
 import confluent_kafka
 with mock.patch("confluent_kafka.{name}"):
     import copartition.confluent
-assert isinstance(copartition.confluent.{name}({{}}), confluent_kafka.{name})
+assert isinstance(copartition.confluent.{name}({{}}, topics={{}}), confluent_kafka.{name})
 """
     done = run("-c", program)
     assert done.returncode == 0, done.stderr

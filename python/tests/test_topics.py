@@ -136,16 +136,6 @@ def test_the_sticky_time_is_the_one_that_librdkafka_computes(name: str, value: A
     assert read_sticky_linger_ms(settings) == int(text.value)
 
 
-@pytest.mark.parametrize("create", [confluent.Producer, confluent.SerializingProducer])
-def test_topics_none_means_java_and_the_warning_says_how_to_change_nothing(create: Any) -> None:
-    with pytest.warns(FutureWarning, match=r"topics=None.*pass topics=\{\}"):
-        producer = create(MOCK, topics=None)
-    java = confluent_kafka.Producer(MOCK | {"partitioner": "murmur2_random"})
-    assert send(producer, "orders", KEYS) == send(java, "orders", KEYS)
-    plain = confluent_kafka.Producer(MOCK)
-    assert send(create(MOCK, topics={}), "orders", KEYS) == send(plain, "orders", KEYS)
-
-
 def test_a_batch_for_an_unlisted_topic_is_placed_as_in_the_plain_client() -> None:
     def place(producer: Any) -> dict[bytes, int]:
         reports: list[Any] = []
@@ -187,7 +177,7 @@ def test_a_burst_before_the_first_metadata_is_spread_as_in_the_plain_client() ->
 
 def test_the_advice_for_topic_partitioner_keeps_the_other_topics() -> None:
     conf, topics = MOCK | {"topic.partitioner": "fnv1a"}, {"orders": "java"}
-    with pytest.warns(UserWarning, match="partitioner='librdkafka:fnv1a'"):
+    with pytest.raises(ValueError, match="partitioner='librdkafka:fnv1a'"):
         confluent.Producer(conf, partitioner="confluent-kafka", topics=topics)
     advised = confluent.Producer(MOCK, partitioner="librdkafka:fnv1a", topics=topics)
     assert send(advised, "other", KEYS) == send(confluent_kafka.Producer(conf), "other", KEYS)

@@ -100,7 +100,6 @@ mod _native {
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::convert::error::set_default_codes(module.py())?;
-        crate::exports::deprecated::add_attributes(module)?;
         // SAFETY: `install` needs this module's functions to be those that pyo3
         // generated. This is the module's initializer, and nothing has replaced them yet.
         unsafe { crate::raw::fast_path::install(module) }

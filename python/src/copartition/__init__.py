@@ -67,7 +67,6 @@ if TYPE_CHECKING:
         spread,
         verify,
     )
-    from copartition._deprecated.functions import doctor, moves, split
 else:
 
     def __getattr__(name):
@@ -77,17 +76,13 @@ else:
             return import_module(f"copartition.{name}")
         if name not in __all__:
             raise AttributeError(f"module 'copartition' has no attribute {name!r}")
-        module = "_deprecated.functions" if name in _DEPRECATED else "_analysis"
-        globals()[name] = found = getattr(import_module(f"copartition.{module}"), name)
+        globals()[name] = found = getattr(import_module("copartition._analysis"), name)
         return found
 
     def __dir__():
         loaded = {name for name in globals() if name in _MODULES or name.startswith("__")}
-        return sorted({*loaded, *__all__} - _DEPRECATED)
+        return sorted({*loaded, *__all__})
 
-
-# `import *` has them, and `help` does not.
-_DEPRECATED = {"doctor", "moves", "split"}
 
 _MODULES = {
     "aiokafka",
@@ -117,7 +112,6 @@ __all__ = [
     "clients",
     "compare",
     "crc32",
-    "doctor",
     "explain",
     "fnv1a",
     "group_partition",
@@ -125,7 +119,6 @@ __all__ = [
     "kafkajs_legacy",
     "key",
     "keys_for",
-    "moves",
     "murmur2",
     "partition",
     "partitioners",
@@ -133,7 +126,6 @@ __all__ = [
     "probe_keys",
     "results",
     "settings",
-    "split",
     "split_keys",
     "spread",
     "verify",

@@ -7,7 +7,6 @@ from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Literal, TypeVar
 
 from copartition import _native
-from copartition._deprecated.keywords import takes_unkeyed
 from copartition._events import json_events
 from copartition._result import Answer
 from copartition._unnamed_partitioner import passes_none_if_unnamed
@@ -298,7 +297,6 @@ def plan(
     return answer(Plan, _native.plan(given, asked))
 
 
-@takes_unkeyed
 @passes_none_if_unnamed
 def spread(
     keys: Keys,

@@ -1,13 +1,13 @@
 """Reads the partitioner settings of a confluent-kafka configuration."""
 
 import re
-import warnings
 from collections.abc import Mapping
 from typing import Any
 
 from copartition._native import DropIn, Error
 
 STICKY_LINGER_SETTING = "sticky.partitioning.linger.ms"
+_PARTITIONER_SETTINGS = ("partitioner", "topic.partitioner")
 
 # These are librdkafka's values, from rdkafka_conf.c.
 _DEFAULT_LINGER_MS = 5.0
@@ -31,7 +31,7 @@ def read_partitioner(settings: Mapping[str, Any]) -> DropIn:
     setting = "consistent_random"
     # In librdkafka, the last spelling of a setting wins, and a value may start with spaces.
     for name, value in settings.items():
-        if name in ("partitioner", "topic.partitioner") and value is not None:
+        if name in _PARTITIONER_SETTINGS and value is not None:
             setting = str(value).lstrip()
     try:
         return DropIn(f"librdkafka:{setting}", "client")
@@ -63,23 +63,15 @@ def _read_linger_ms(settings: Mapping[str, Any]) -> float:
     return linger_ms
 
 
-def remove_partitioner(settings: dict[str, Any], partitioner: str, stacklevel: int) -> None:
-    """Removes the flat settings that compete with `partitioner`, and raises or warns about them.
-
-    `stacklevel` is what the caller would pass to `warnings.warn` to point at the user's code.
-    """
-    conflicting = settings.pop("partitioner", None)
-    if conflicting is not None:
-        raise ValueError(
-            f"conf must be without partitioner, got {conflicting!r}: "
-            f"remove it, and {_suggest_argument(conflicting)}"
-        )
-    ignored = settings.pop("topic.partitioner", None)
-    if ignored is not None:
-        # This form of the setting only causes a warning, because released versions accept it.
-        message = f"topic.partitioner={ignored!r} has no effect beside {partitioner=}"
-        advice = f"remove it from conf. To keep its partitions, {_suggest_argument(ignored)}"
-        warnings.warn(f"{message}: {advice}", stacklevel=stacklevel + 1)
+def remove_partitioner(settings: dict[str, Any]) -> None:
+    """Removes librdkafka's partitioner from flat settings. Raises `ValueError` if it is set."""
+    # In librdkafka, the last spelling of a setting wins, so the advice is about that one.
+    for name in reversed(list(settings)):
+        if name in _PARTITIONER_SETTINGS and (value := settings.pop(name)) is not None:
+            raise ValueError(
+                f"conf must be without {name}, got {value!r}: "
+                f"remove it, and {_suggest_argument(value)}"
+            )
 
 
 def _suggest_argument(setting: object) -> str:

@@ -226,9 +226,6 @@ class DropIn:
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...
     def __reduce__(self) -> tuple[type, tuple[str, str]]: ...
-    # These two are deprecated.
-    next_unkeyed = next_unassigned
-    unkeyed = unassigned
 
 class Error(ValueError):
     """An error from copartition. Its `code` attribute is a stable identifier.
@@ -474,9 +471,6 @@ class Partitioner:
         'sticky'
         """
     @property
-    def missing_key(self) -> str:
-        """Deprecated: use `null_key`."""
-    @property
     def hashed_input(self) -> str:
         """What the client hashes: `key`, or another input such as `database` or `partition_key`.
         `partition` hashes whatever it is given, so pass this input as its `key`.
@@ -531,9 +525,6 @@ class PartitionerInfo:
     def empty_key(self) -> str:
         """How an empty key is placed; see `Partitioner.empty_key`."""
     @property
-    def missing_key(self) -> str:
-        """Deprecated: use `null_key`."""
-    @property
     def hashed_input(self) -> str:
         """What the client hashes; see `Partitioner.hashed_input`."""
     @property
@@ -583,9 +574,6 @@ class ClientInfo:
     @property
     def empty_key(self) -> str:
         """How an empty key is placed; see `Partitioner.empty_key`."""
-    @property
-    def missing_key(self) -> str:
-        """Deprecated: use `null_key`."""
     @property
     def hashed_input(self) -> str:
         """What the client hashes; see `Partitioner.hashed_input`."""
@@ -671,9 +659,6 @@ class Settings:
         """How an empty key is placed with the setting, and how `like` places it; `None` if they agree,
         or if there is no such setting.
         """
-    @property
-    def missing_key_differs(self) -> tuple[str, str] | None:
-        """Deprecated: use `null_key_differs`."""
     @property
     def null_key_differs(self) -> tuple[str, str] | None:
         """How a record without a key is placed with the setting, and how `like` places it; `None` if

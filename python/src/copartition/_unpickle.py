@@ -1,6 +1,6 @@
 """Unpickles `ClientInfo` and `PartitionerInfo` objects, by finding them in their tables again.
 
-Existing pickles contain the names of this module and of `row`, so neither may be renamed.
+Stored pickles contain the names of this module and of `row`, so neither may be renamed.
 Each such object is a row of a built-in table, so its pickle stores only the function that lists
 the table and the attributes that identify the row.
 """

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, NoReturn
 
-from copartition._deprecated.keywords import takes_unkeyed
 from copartition._extra_arguments import explains_extra_arguments
 from copartition._native import DropIn
 from copartition._requirement import requirement
@@ -25,7 +24,6 @@ __all__ = ["Partitioner", "partitioner"]
 
 
 # aiokafka has no annotations, so pyright accepts only the class of its default partitioner.
-@takes_unkeyed
 @explains_extra_arguments("aiokafka", most=2)
 class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
     """The partitioner of an `AIOKafkaProducer`: `partitioner` makes one.
@@ -56,7 +54,6 @@ class Partitioner(DropIn, DefaultPartitioner):  # type: ignore[misc]
         )
 
 
-@takes_unkeyed
 @explains_extra_arguments("aiokafka", most=1)
 def partitioner(
     partitioner: str = "java",

@@ -29,8 +29,6 @@ with requirement("copartition.confluent needs confluent-kafka", _REQUIREMENT, "c
 from copartition._confluent_batch import UNASSIGNED as _UNASSIGNED
 from copartition._confluent_batch import message_partition, produce_in_runs
 from copartition._confluent_conf import flatten_conf, read_partitioner, remove_partitioner
-from copartition._deprecated.default_partitioner import warns_without_name
-from copartition._deprecated.keywords import takes_unkeyed
 from copartition._librdkafka import Partitioning
 from copartition._native import DropIn
 from copartition._topics import create_per_topic
@@ -105,35 +103,30 @@ def _configure(
     partitioner: str | None,
     unassigned: Unassigned,
     topics: Mapping[str, str] | None,
-    stacklevel: int,
 ) -> tuple[Partitioning, dict[str, Any]]:
-    """Validates a producer's arguments, and returns its partitioners and the client's settings.
-
-    `stacklevel` is what the caller would pass to `warnings.warn` to point at the user's code.
-    """
+    """Validates a producer's arguments, and returns its partitioners and the client's settings."""
     settings = flatten_conf(conf)
     if partitioner is not None:
         default = DropIn(partitioner, unassigned)
-        remove_partitioner(settings, partitioner, stacklevel + 1)
+        remove_partitioner(settings)
     elif topics is not None:
         default = read_partitioner(settings)
     else:
         raise TypeError(
-            "partitioner must be str, got None: pass partitioner='java' to change all topics, "
-            "or topics={'orders': 'java'} to change only some"
+            "the producer needs partitioner or topics, got neither: pass partitioner='java' to "
+            "change all topics, or topics={'orders': 'java'} to change only some, "
+            "or topics={} to change none"
         )
     per_topic = create_per_topic(topics, lambda name: DropIn(name, unassigned))
     return Partitioning(default, per_topic), settings
 
 
-# `@takes_unkeyed` makes a constructor also accept `unkeyed=`, the deprecated name of `unassigned=`.
-@takes_unkeyed
 class Producer(_BaseProducer):
     """A `confluent_kafka.Producer` with another partitioner for some or all of its topics.
 
     `topics` maps exact topic names to their partitioners. With only `topics`, all other topics get
     the partitions of the plain client with the same `conf`. `partitioner` changes those topics too,
-    and `conf` must then not set librdkafka's `partitioner`. Passing neither is deprecated.
+    and `conf` must then not set librdkafka's `partitioner`. One of the two is required.
 
     `conf` and any other keywords are confluent-kafka's settings.
 
@@ -146,27 +139,26 @@ class Producer(_BaseProducer):
     partition. An explicit `partition` is used unchanged. The producer is thread-safe.
 
     Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, or `input` for an
-    invalid topic name, and `ValueError` for a `partitioner` both in `conf` and beside it.
+    invalid topic name; `TypeError` if `partitioner` and `topics` are both `None`; and `ValueError`
+    for a `partitioner` both in `conf` and beside it.
 
     >>> producer = copartition.confluent.Producer({}, partitioner='java')
     >>> len(producer)
     0
     """
 
-    @warns_without_name
     def __init__(
         self,
         conf: Mapping[str, Any] | None = None,
         *,
-        partitioner: str | None = "java",
+        partitioner: str | None = None,
         unassigned: Unassigned = "client",
         topics: Mapping[str, str] | None = None,
         **more: Any,
     ) -> None:
         """Creates the underlying producer from `conf` and the other keywords."""
-        # Levels 2 and 3 are the wrappers that the decorators add, and level 4 is the user's code.
         self._partitioning, settings = _configure(
-            {**(conf or {}), **more}, partitioner, unassigned, topics, stacklevel=4
+            {**(conf or {}), **more}, partitioner, unassigned, topics
         )
         with self._partitioning.install(settings) as settings:
             super().__init__(settings)
@@ -289,7 +281,6 @@ class _PreconfiguredProducer(Producer):
         super().__init__(conf, partitioner=partitioner, unassigned=unassigned, topics=topics)
 
 
-@takes_unkeyed
 class SerializingProducer(_BaseSerializingProducer[_K, _V], _PreconfiguredProducer):
     """A `confluent_kafka.SerializingProducer` that uses `partitioner`.
 
@@ -302,12 +293,11 @@ class SerializingProducer(_BaseSerializingProducer[_K, _V], _PreconfiguredProduc
     0
     """
 
-    @warns_without_name
     def __init__(
         self,
         conf: Mapping[str, Any],
         *,
-        partitioner: str | None = "java",
+        partitioner: str | None = None,
         unassigned: Unassigned = "client",
         topics: Mapping[str, str] | None = None,
     ) -> None:
@@ -379,9 +369,7 @@ class AIOProducer(_AsyncKeyCheckMixin):
         **more: Any,
     ) -> None:
         """Creates the underlying producer. An event loop must be running."""
-        self._partitioning, settings = _configure(
-            producer_conf, partitioner, unassigned, topics, stacklevel=2
-        )
+        self._partitioning, settings = _configure(producer_conf, partitioner, unassigned, topics)
         with self._partitioning.install(settings) as settings:
             super().__init__(settings, *arguments, **more)
 
@@ -428,9 +416,7 @@ class AsyncSerializingProducer(_BaseAsyncSerializingProducer[_K, _V], _AsyncKeyC
         **more: Any,
     ) -> None:
         """Creates the serializers and the underlying producer."""
-        self._partitioning, settings = _configure(
-            conf, partitioner, unassigned, topics, stacklevel=3
-        )
+        self._partitioning, settings = _configure(conf, partitioner, unassigned, topics)
         # The client's `__new__` returns a coroutine that awaits the result of `__init__`.
         return self._create_producer(settings, more)  # type: ignore[return-value]  # noqa: PLE0101
 

@@ -13,8 +13,6 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from copartition import assign
-from copartition._deprecated.default_partitioner import requires_name_with_topics
-from copartition._deprecated.keywords import takes_unkeyed
 from copartition._extra_arguments import explains_extra_arguments, not_called
 from copartition._native import DropIn
 from copartition._requirement import requirement
@@ -30,7 +28,6 @@ if TYPE_CHECKING:
 __all__ = ["Partitioner", "partitioner"]
 
 
-@takes_unkeyed
 @explains_extra_arguments("kafka-python", most=2)
 class Partitioner(DropIn):
     """The partitioner of a `KafkaProducer`: `partitioner` makes one.
@@ -178,11 +175,16 @@ class _PerTopicPartitioner(Partitioner):
         return type(self), self._arguments
 
 
-@takes_unkeyed
+class _DefaultName(str):
+    """A default argument that a function can tell from the same name passed explicitly."""
+
+
+_JAVA = _DefaultName("java")
+
+
 @explains_extra_arguments("kafka-python", most=1)
-@requires_name_with_topics
 def partitioner(
-    partitioner: str = "java",
+    partitioner: str = _JAVA,
     *,
     unassigned: Unassigned = "client",
     topics: Mapping[str, str] | None = None,
@@ -208,6 +210,12 @@ def partitioner(
     """
     if topics is None:
         return Partitioner(partitioner, unassigned)
+    if partitioner is _JAVA:
+        raise TypeError(
+            "topics also needs the partitioner of all other topics: "
+            "pass partitioner='kafka-python' to keep the client's default for them, "
+            "or the name of the partitioner that your configuration has set so far"
+        )
     if not hasattr(kafka.partitioner, "Partitioner"):
         raise topics_not_supported("kafka-python 2")
     return _PerTopicPartitioner(partitioner, unassigned, topics)

@@ -5,7 +5,6 @@
 
 pub(crate) mod candidate;
 pub(crate) mod clients;
-pub(crate) mod deprecated;
 pub(crate) mod drop_in;
 pub(crate) mod hash;
 pub(crate) mod java_partition_order;

@@ -25,7 +25,6 @@ from copy_lab import (
     numbered,
 )
 from kafka import KafkaProducer
-from test_copy_topic import PROGRAM
 from waiting import wait_until
 
 from copartition.copy._kafka.cluster import Cluster
@@ -275,7 +274,7 @@ def test_a_copy_that_the_first_program_began_is_continued(lab, topics):
     lab.send(old, numbered(29, 40))
     assert "not where sarama" in lab.refusal(old, new, "-P", "sarama")
     assert "would copy 11" in lab.run(old, new, "-P", "sarama", "--allow=placement", "--dry-run")
-    subprocess.run([sys.executable, PROGRAM, lab.bootstrap, old, new], check=True, timeout=120)
+    lab.run(old, new, "-P", "java")
     assert by_key(lab.read(new)) == by_key(numbered(0, 30) + numbered(29, 40))
 
 

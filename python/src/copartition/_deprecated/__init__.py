@@ -1,1 +1,0 @@
-"""Deprecated functions and keywords, kept so that existing programs continue to work."""
