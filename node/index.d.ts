@@ -1359,46 +1359,6 @@ export interface CopartitionError extends Error {
   code: ErrorCode
 }
 
-// The deprecated names, which programs still use.
-
-/** @deprecated Use `splitKeys`. */
-export function split(
-  keys: Keys,
-  observed: Numbers,
-  partitions: number,
-  options?: IdentifyOptions,
-): SplitKeys
-/** @deprecated Use `plan`. */
-export function moves(options: PlanOptions): Plan
-/** @deprecated Use `checkConfig`. */
-export const doctor: typeof checkConfig
-/** @deprecated Use `PlanOptions`. */
-export type MovesOptions = PlanOptions
-
-interface WithMissingKey {
-  /** @deprecated Use `nullKey`. */
-  readonly missingKey: string
-}
-export interface Partitioner extends WithMissingKey {}
-export interface PartitionerInfo extends WithMissingKey {}
-export interface ClientInfo extends WithMissingKey {}
-export interface Settings {
-  /** @deprecated Use `nullKeyDiffers`. */
-  readonly missingKeyDiffers: [set: string, like: string] | null
-}
-export interface Counted {
-  /** @deprecated Use `unassigned`. */
-  readonly unkeyed: number
-}
-export interface Columns {
-  /** @deprecated Only `IdentifyOptions` has labels. */
-  labels?: Iterable<string | null | undefined> | undefined
-}
-export interface SpreadOptions {
-  /** @deprecated Use `unassigned`. */
-  unkeyed?: string | undefined
-}
-
 // The results of the checks of a topic.
 import type {
   CheckedConfig,

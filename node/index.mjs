@@ -26,7 +26,4 @@ export const {
   key,
   assign,
   version,
-  doctor,
-  moves,
-  split,
 } = copartition

@@ -1,4 +1,4 @@
-"""Compares `setPartitioner` and `partitioned` with the built-in partitioner of the Node.js clients.
+"""Compares `setPartitioner` with the built-in partitioner of the Node.js clients.
 
 Usage: `python compare_rdkafka.py PROJECT`, with a broker in KAFKA_BOOTSTRAP_SERVERS. PROJECT is an
 npm project with copartition, node-rdkafka and @confluentinc/kafka-javascript. The clients take
@@ -6,7 +6,6 @@ minutes to compile, so they are not part of compare.py, whose method this uses.
 """
 
 import sys
-from itertools import product
 from pathlib import Path
 from statistics import median
 
@@ -19,14 +18,14 @@ RECORDS = 10_000
 def main(project: str) -> None:
     admin = AdminClient({"bootstrap.servers": BOOTSTRAP})
     script = str(Path(__file__).with_name("producer_rdkafka.mjs"))
-    for case in product(["node-rdkafka", "confluent"], ["setPartitioner", "partitioned"]):
-        command = ["node", script, project, *case]
+    for client in ["node-rdkafka", "confluent"]:
+        command = ["node", script, project, client]
         pairs = [measure_pair(admin, command, RECORDS) for _ in range(PROCESS_PAIRS)]
         built_in, drop_in = (
             median(time for pair in pairs for time in pair[variant]) for variant in VARIANTS
         )
         print(
-            *case, f"{built_in:.0f} ns built in, {drop_in:.0f} ns, speed {built_in / drop_in:.2f}"
+            client, f"{built_in:.0f} ns built in, {drop_in:.0f} ns, speed {built_in / drop_in:.2f}"
         )
 
 

@@ -2,9 +2,9 @@
 // A Node.js producer on librdkafka that compare_rdkafka.py times. For each line on stdin, it sends
 // RECORDS records and prints its CPU time in nanoseconds.
 //
-// Usage: `producer_rdkafka.mjs PROJECT DROP_IN FUNCTION BOOTSTRAP TOPIC RECORDS built-in|drop-in`
+// Usage: `producer_rdkafka.mjs PROJECT DROP_IN BOOTSTRAP TOPIC RECORDS built-in|drop-in`
 //
-// DROP_IN is `confluent` or `node-rdkafka`, and FUNCTION is `setPartitioner` or `partitioned`.
+// DROP_IN is `confluent` or `node-rdkafka`.
 
 import { once } from 'node:events'
 import { createRequire } from 'node:module'
@@ -12,7 +12,7 @@ import { resolve } from 'node:path'
 import { createInterface } from 'node:readline'
 import { promisify } from 'node:util'
 
-const [project, dropIn, functionName, bootstrap, topic, records, variant] = process.argv.slice(2)
+const [project, dropIn, bootstrap, topic, records, variant] = process.argv.slice(2)
 const load = createRequire(resolve(project, 'package.json'))
 const config = { 'bootstrap.servers': bootstrap, log_level: 0 }
 const topicConfig = variant === 'built-in' ? { partitioner: 'murmur2_random' } : {}
@@ -22,7 +22,7 @@ const keys = Array.from({ length: Number(records) }, (_, index) => `${index}`.pa
 /** @param {any} producer */
 function install(producer) {
   if (variant === 'built-in') return producer
-  return load(`copartition/${dropIn}`)[functionName](producer, 'java')
+  return load(`copartition/${dropIn}`).setPartitioner(producer, 'java')
 }
 
 async function connectConfluent() {

@@ -2,7 +2,7 @@
 
 import type { RefreshingOptions, TopicsOptions } from './drop_in'
 
-export type { RefreshingOptions, TopicsOptions, Unassigned, Unkeyed } from './drop_in'
+export type { RefreshingOptions, TopicsOptions, Unassigned } from './drop_in'
 
 /** The methods that the producer needs. */
 export interface Producer {
@@ -37,7 +37,7 @@ export function setPartitioner<P extends Producer>(producer: P, options: TopicsO
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer, a test double or other options
- * @throws TypeError `input` if `setPartitioner` or `partitioned` was already called for the producer
+ * @throws TypeError `input` if `setPartitioner` was already called for the producer
  * @example
  * import { KafkaJS } from '@confluentinc/kafka-javascript'
  * const kafka = new KafkaJS.Kafka({ 'bootstrap.servers': 'localhost:9092' })
@@ -57,45 +57,4 @@ export function setPartitioner<P extends Producer, T = never>(
   producer: P,
   partitioner: string,
   options?: RefreshingOptions<T>,
-): P
-
-/**
- * Wraps a producer so that only the listed topics get another partitioner.
- *
- * @deprecated Use {@link setPartitioner}.
- */
-export function partitioned<P extends Producer>(producer: P, options: TopicsOptions): P
-/**
- * Wraps a producer so that it uses `partitioner`. Send only with the result.
- *
- * @deprecated Use {@link setPartitioner}, which needs a name or `topics`, and the client's own
- * producer. A record that reaches the producer without passing through this wrapper gets the
- * client's own partition.
- */
-export function partitioned<P extends Producer>(
-  producer: P,
-  partitioner: string,
-  options?: RefreshingOptions,
-): P
-/**
- * This overload accepts `topics` of an `interface` type.
- *
- * @deprecated Use {@link setPartitioner}.
- */
-export function partitioned<P extends Producer, T = never>(producer: P, options: TopicsOptions<T>): P
-/**
- * This overload accepts `topics` of an `interface` type.
- *
- * @deprecated Use {@link setPartitioner}.
- */
-export function partitioned<P extends Producer, T = never>(
-  producer: P,
-  partitioner: string,
-  options?: RefreshingOptions<T>,
-): P
-/** @deprecated Use {@link setPartitioner}, and name the partitioner. Without a name it is `java`. */
-export function partitioned<P extends Producer>(
-  producer: P,
-  partitioner?: string,
-  options?: RefreshingOptions,
 ): P

@@ -29,7 +29,7 @@ const { CODES, clientError } = require('./librdkafka_client.cjs')
 /**
  * @typedef {object} Producer The KafkaJS-style producer.
  * @property {() => Admin} dependentAdmin
- * @property {() => InternalClient} [_getInternalClient]
+ * @property {() => InternalClient} _getInternalClient
  */
 
 /**
@@ -63,16 +63,13 @@ class ConfluentAdmin {
   #producer
   /** @type {Admin | undefined} */
   #admin
-  /** False before the first connection, and if `dependentAdmin()` had to be used. */
-  #hasOwnConnection = false
+  #hasConnected = false
   #isRequestRunning = false
   #idleTimeoutMs = IDLE_TIMEOUT_MS
   /** @type {NodeJS.Timeout | undefined} */
   #idleTimer
   /** @type {Config} SASL settings that replace those in the producer's configuration. */
   #credentials = {}
-  /** @type {Set<Promise<unknown>>} The running calls that hold the producer's lock. */
-  #lockingCalls = new Set()
   #token = new SharedToken()
   /** @type {number | undefined} When the first of the consecutive unanswered requests started. */
   #unresponsiveSince
@@ -84,11 +81,11 @@ class ConfluentAdmin {
 
   /**
    * Starts to share the producer's OAuth tokens with the admin client. Does nothing if the producer
-   * has no internal client yet, or no token provider.
+   * has no token provider.
    */
   followTokens() {
-    const client = this.#producer._getInternalClient?.()
-    if (client?.globalConfig[TOKEN_PROVIDER_SETTING]) this.#token.captureFrom(client.getClient?.())
+    const client = this.#producer._getInternalClient()
+    if (client.globalConfig[TOKEN_PROVIDER_SETTING]) this.#token.captureFrom(client.getClient?.())
   }
 
   /**
@@ -113,7 +110,7 @@ class ConfluentAdmin {
       // errors are negative. If only the admin client's separate connection has failed, that says
       // nothing about the producer, so the topic is reported as unknown instead.
       const { code } = /** @type {{ code: number }} */ (error)
-      if (!this.#hasOwnConnection || code > 0) throw error
+      if (!this.#hasConnected || code > 0) throw error
 
       // A timeout may only mean that the admin client is still authenticating. While that is
       // possible, the error is marked as provisional, and the caller retries.
@@ -124,7 +121,7 @@ class ConfluentAdmin {
       throw clientError(CODES.UNKNOWN_TOPIC, NO_RESPONSE_MESSAGE, { cause: error, isProvisional })
     } finally {
       this.#isRequestRunning = false
-      if (this.#hasOwnConnection) this.#scheduleDisconnect()
+      if (this.#hasConnected) this.#scheduleDisconnect()
     }
   }
 
@@ -137,37 +134,12 @@ class ConfluentAdmin {
     this.#credentials = { 'sasl.username': username, 'sasl.password': password }
   }
 
-  /**
-   * Awaits a call that holds the producer's lock, such as `flush`, and returns its result. No
-   * dependent admin client connects until the call has settled.
-   *
-   * @param {Promise<unknown>} lockingCall
-   */
-  async during(lockingCall) {
-    this.#lockingCalls.add(lockingCall)
-    try {
-      return await lockingCall
-    } finally {
-      this.#lockingCalls.delete(lockingCall)
-    }
-  }
-
-  /** Returns a connected admin client, which has its own connection if possible. */
+  /** Returns an admin client that has its own connection. */
   async #connect() {
-    const dependentAdmin = this.#producer.dependentAdmin()
-    const client = this.#producer._getInternalClient?.()
-
-    // A separate connection needs the producer's settings and the admin client's class. A mock or a
-    // facade of the producer may lack either, and then the dependent admin client is used.
-    if (client === undefined || dependentAdmin.constructor === Object) {
-      while (this.#lockingCalls.size > 0) await Promise.allSettled(this.#lockingCalls)
-      await dependentAdmin.connect()
-      return dependentAdmin
-    }
-
+    const client = this.#producer._getInternalClient()
     // Nothing would close a connection that opens after the producer has disconnected.
     if (!client.isConnected()) throw new Error('Client is disconnected')
-    if (!this.#hasOwnConnection) {
+    if (!this.#hasConnected) {
       // This setup runs only for the first connection, and not after an idle disconnect.
       client.once('disconnected', () => this.#stop())
       // With OIDC, librdkafka fetches tokens itself. An idle `disconnect` would then block the
@@ -175,9 +147,11 @@ class ConfluentAdmin {
       const usesOidc = /oidc/i.test(`${client.globalConfig['sasl.oauthbearer.method']}`)
       if (usesOidc) this.#idleTimeoutMs = Infinity
     }
-    this.#hasOwnConnection = true
+    this.#hasConnected = true
 
-    const AdminClass = /** @type {new (config: Config) => Admin} */ (dependentAdmin.constructor)
+    // The dependent admin client never connects. It only provides its class.
+    const { constructor } = this.#producer.dependentAdmin()
+    const AdminClass = /** @type {new (config: Config) => Admin} */ (constructor)
     const admin = new AdminClass(this.#buildAdminConfig(client.globalConfig))
     await admin.connect()
     return admin

@@ -1,25 +1,19 @@
 // @ts-check
 'use strict'
 
-// Chooses the partitions of a KafkaJS-style producer of @confluentinc/kafka-javascript, for both
-// `setPartitioner` and `partitioned`. A topic's records are held until its partition count is
-// known, so flushes and transactions must wait for them.
+// Chooses the partitions of a KafkaJS-style producer of @confluentinc/kafka-javascript. A topic's
+// records are held until its partition count is known, so flushes and transactions must wait for them.
 
 const { ConfluentAdmin } = require('./confluent_admin.cjs')
 const { pendingAdminConnection, runRequest } = require('./dependent_admin.cjs')
 const { HeldRecords } = require('./held_records.cjs')
 const { CODES, clientError, requestCount } = require('./librdkafka_client.cjs')
-const { checkProducer } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 const { snapshot } = require('./serialized_records.cjs')
 
 /** @typedef {import('./serialized_records.cjs').SerializedRecord} SerializedRecord */
 /** @typedef {{ partition?: unknown, key?: unknown }} Message */
 /** @typedef {ReturnType<typeof import('./librdkafka_placement.cjs').openPlacements>} Placements */
-
-const EXPECTED_PRODUCER = 'a KafkaJS-style producer of @confluentinc/kafka-javascript'
-const DEFAULT_NAME =
-  "'confluent-kafka-javascript', or 'confluent-kafka-javascript:kafkajs' with a kafkaJS block"
 
 /** The methods that affect earlier records, each with the internal client's method that it calls. */
 const ORDERED_METHODS = {
@@ -33,25 +27,6 @@ const ORDERED_METHODS = {
 // These are the client's own timeouts for those methods.
 const DEFAULT_FLUSH_TIMEOUT_MS = 500
 const METHOD_TIMEOUT_MS = 5_000
-
-/**
- * Throws unless the argument has the public methods of a producer.
- *
- * @param {unknown} producer
- */
-function checkConfluentProducer(producer) {
-  checkProducer(producer, EXPECTED_PRODUCER, ['send', 'dependentAdmin'])
-}
-
-/**
- * Calls `callback` when a `connect` that starts now has created its internal client. That takes a
- * few awaits, and the client asks for its first token in a later turn of the event loop.
- *
- * @param {() => void} callback
- */
-function afterClientCreation(callback) {
-  queueMicrotask(() => process.nextTick(callback))
-}
 
 /** The partition counts, held records and transaction state of one producer. */
 class ConfluentRouter {
@@ -71,7 +46,7 @@ class ConfluentRouter {
   constructor(producer, { placementOf, clientLimits }) {
     this.#producer = producer
     this.#placementOf = placementOf
-    const getLimits = () => clientLimits(producer._getInternalClient?.())
+    const getLimits = () => clientLimits(producer._getInternalClient())
     this.admin = new ConfluentAdmin(producer)
     this.counts = new PartitionCounts((...args) => this.#requestCount(...args), getLimits)
     this.#held = new HeldRecords((...args) => this.counts.fetch(...args), getLimits)
@@ -84,7 +59,7 @@ class ConfluentRouter {
    * @param {Message} message
    * @returns {boolean}
    */
-  needsCount(topic, { partition, key }) {
+  #needsCount(topic, { partition, key }) {
     return this.#placementOf(topic).needsCount(partition, key)
   }
 
@@ -94,8 +69,8 @@ class ConfluentRouter {
    * @param {string} topic
    * @param {Message} message
    */
-  choosePartition(topic, message) {
-    if (!this.needsCount(topic, message)) return message.partition
+  #choosePartition(topic, message) {
+    if (!this.#needsCount(topic, message)) return message.partition
     return this.#placementOf(topic).partition(topic, message.key, this.counts.known(topic))
   }
 
@@ -108,7 +83,7 @@ class ConfluentRouter {
    */
   checkNullKeys(topic, messages) {
     const hasNullKey = messages.some(
-      (message) => (message.key ?? null) === null && this.needsCount(topic, message),
+      (message) => (message.key ?? null) === null && this.#needsCount(topic, message),
     )
     if (hasNullKey) this.#placementOf(topic).checkNullKey()
   }
@@ -135,40 +110,22 @@ class ConfluentRouter {
   route(record, produce) {
     this.#receivedRecords += 1
     const { topic, value, opaque } = record
-    const needsCount = this.needsCount(topic, record)
-    if (!this.mustWait(topic, needsCount)) {
-      produce(record, this.choosePartition(topic, record))
+    const needsCount = this.#needsCount(topic, record)
+    // A record waits for the partition count, or behind earlier records.
+    const mustWait = this.#held.has(topic) || (needsCount && this.counts.known(topic) === undefined)
+    if (!mustWait) {
+      produce(record, this.#choosePartition(topic, record))
       return
     }
 
     const copy = snapshot(record)
-    const handOver = () => produce(copy, this.choosePartition(topic, copy))
-    this.hold(topic, { bytes: value?.length ?? 0, needsCount, handOver, fail: opaque.reject })
-  }
-
-  /**
-   * Returns whether a record must wait, for the partition count or behind earlier records.
-   *
-   * @param {string} topic
-   * @param {boolean} needsCount
-   */
-  mustWait(topic, needsCount) {
-    return this.#held.has(topic) || (needsCount && this.counts.known(topic) === undefined)
-  }
-
-  /**
-   * Holds a record. If it fails in a transaction, that transaction can only be aborted.
-   *
-   * @param {string} topic
-   * @param {import('./held_records.cjs').HeldRecord} record
-   */
-  hold(topic, record) {
-    /** @param {any} error */
+    const handOver = () => produce(copy, this.#choosePartition(topic, copy))
+    /** @param {any} error After a failure, the transaction can only be aborted. */
     const fail = (error) => {
       if (this.#producer.isActive?.()) this.#transactionError ??= error
-      record.fail(error)
+      opaque.reject(error)
     }
-    this.#held.add(topic, { ...record, fail })
+    this.#held.add(topic, { bytes: value?.length ?? 0, needsCount, handOver, fail })
   }
 
   /**
@@ -195,16 +152,15 @@ class ConfluentRouter {
       const message = `a record of this transaction failed (${cause.message}): call abort()`
       throw clientError(CODES.INCONSISTENT, message, { abortable: true, cause })
     }
-    if (name === 'disconnect' && this.#producer._getInternalClient?.()?.isConnected()) {
+    if (name === 'disconnect' && this.#producer._getInternalClient().isConnected()) {
       this.counts.stop()
     }
 
     // An admin client that waits for one of our requests must not meet this method's lock instead.
-    const adminConnection = pendingAdminConnection(this.#producer._getInternalClient?.())
+    const adminConnection = pendingAdminConnection(this.#producer._getInternalClient())
     if (adminConnection) await adminConnection
 
-    const holdsLock = name === 'flush' || name === 'disconnect'
-    const result = await (holdsLock ? this.admin.during(callMethod()) : callMethod())
+    const result = await callMethod()
     if (name === 'abort' || name === 'transaction') this.#transactionError = undefined
     return result
   }
@@ -217,19 +173,10 @@ class ConfluentRouter {
    */
   async #requestCount(topic, timeout) {
     this.admin.followTokens()
-    if (typeof this.#producer._getInternalClient === 'function') {
-      const client = this.#producer._getInternalClient()
-      const count = await runRequest(client, () => requestCount(client, topic, timeout))
-      if (count > 0) return count
-    }
-    return this.admin.requestCount(topic, timeout)
+    const client = this.#producer._getInternalClient()
+    const count = await runRequest(client, () => requestCount(client, topic, timeout))
+    return count > 0 ? count : this.admin.requestCount(topic, timeout)
   }
 }
 
-module.exports = {
-  ConfluentRouter,
-  DEFAULT_NAME,
-  ORDERED_METHODS,
-  afterClientCreation,
-  checkConfluentProducer,
-}
+module.exports = { ConfluentRouter, ORDERED_METHODS }

@@ -11,22 +11,21 @@
 // admin client that follows such a `disconnect` must therefore wait until it has ended.
 
 const { interceptKeepingSpy } = require('./interception.cjs')
-const { listMethods } = require('./producer_wrapper.cjs')
 
 /**
  * @typedef {object} ClientActivity
- * @property {Set<Promise<unknown>>} requests The running requests.
+ * @property {Promise<unknown> | undefined} [request] The running request.
  * @property {boolean} hasBegunDisconnect Whether `disconnect` was called. It flushes first, and
  *   only then sets the client's own `_isDisconnecting` and waits for the lock.
  * @property {Promise<void> | undefined} [adminConnection] Resolves when the admin clients that wait
- *   for those requests have connected.
+ *   for that request have connected.
  */
 
-/** @type {WeakMap<object, ClientActivity>} Several wrappers can share one internal client. */
+/** @type {WeakMap<object, ClientActivity>} The activity of each internal client. */
 const activities = new WeakMap()
 
 /**
- * Makes an admin client's `connect` wait for the running requests, ahead of the queued ones, and
+ * Makes an admin client's `connect` wait for the running request, ahead of the queued ones, and
  * returns that admin client. The queue itself never empties while the brokers are down.
  *
  * @param {import('./interception.cjs').Producer} producer
@@ -36,14 +35,14 @@ function connectBetweenRequests(producer, admin) {
   if (!admin) return admin
 
   interceptKeepingSpy(admin, 'connect', (connect, ...args) => {
-    const client = producer._getInternalClient?.()
+    const client = producer._getInternalClient()
     const activity = activities.get(client)
     if (!activity) return connect(...args)
-    if (activity.requests.size === 0 && !client._isDisconnecting) return connect(...args)
+    if (!activity.request && !client._isDisconnecting) return connect(...args)
 
     const followsDisconnect = activity.hasBegunDisconnect
-    const result = Promise.allSettled(activity.requests).then(async () => {
-      // A later `disconnect` waits for this admin client, unless it bypasses `partitioned`.
+    const result = Promise.allSettled([activity.request]).then(async () => {
+      // A `disconnect` that began before the first request shows only in `_isDisconnecting`.
       if (client._isDisconnecting || (followsDisconnect && client.isConnected())) {
         await new Promise((resolve) => client.once('disconnected', resolve))
       }
@@ -70,8 +69,24 @@ function connectBetweenRequests(producer, admin) {
 function delayOtherMethods(admin, connection) {
   for (const [name, method] of listMethods(admin)) {
     const isAsync = method.constructor.name === 'AsyncFunction'
-    if (isAsync && typeof name === 'string' && name !== 'connect') {
+    if (isAsync && name !== 'connect') {
       interceptKeepingSpy(admin, name, (call, ...args) => connection.then(() => call(...args)))
+    }
+  }
+}
+
+/**
+ * Yields an object's own and inherited methods, but not those that every object has.
+ *
+ * @param {object} instance
+ * @returns {Generator<[string, Function]>}
+ */
+function* listMethods(instance) {
+  for (let object = instance; object !== null; object = Object.getPrototypeOf(object)) {
+    const isGeneric = object !== instance && Object.getPrototypeOf(object) === null
+    for (const name of isGeneric ? [] : Object.getOwnPropertyNames(object)) {
+      const method = Object.getOwnPropertyDescriptor(object, name)?.value
+      if (typeof method === 'function' && name !== 'constructor') yield [name, method]
     }
   }
 }
@@ -86,6 +101,7 @@ const pendingAdminConnection = (client) => activities.get(client)?.adminConnecti
 
 /**
  * Runs a request on an internal client after its waiting admin clients, and resolves to the result.
+ * The caller must make only one request at a time.
  *
  * @template T
  * @param {object} client
@@ -94,16 +110,12 @@ const pendingAdminConnection = (client) => activities.get(client)?.adminConnecti
 async function runRequest(client, sendRequest) {
   while (pendingAdminConnection(client)) await pendingAdminConnection(client)
 
-  const request = sendRequest()
-  // A producer has no internal client before it connects, and the request then fails.
-  if (!client) return request
-
   const activity = activities.get(client) ?? startTracking(client)
-  activity.requests.add(request)
+  activity.request = sendRequest()
   try {
-    return await request
+    return /** @type {T} */ (await activity.request)
   } finally {
-    activity.requests.delete(request)
+    activity.request = undefined
   }
 }
 
@@ -115,7 +127,7 @@ async function runRequest(client, sendRequest) {
  */
 function startTracking(client) {
   /** @type {ClientActivity} */
-  const activity = { requests: new Set(), hasBegunDisconnect: false }
+  const activity = { hasBegunDisconnect: false }
   interceptKeepingSpy(client, 'disconnect', (disconnect, ...args) => {
     activity.hasBegunDisconnect = true
     return disconnect(...args)

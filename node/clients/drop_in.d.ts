@@ -29,12 +29,7 @@ export interface Options<T = never> {
   topics?: Topics<T> | undefined
   /** Where unassigned records go, in every topic with a named partitioner. The default is `client`. */
   unassigned?: Unassigned | undefined
-  /** @deprecated Use `unassigned`. */
-  unkeyed?: Unassigned | undefined
 }
-
-/** @deprecated Use `Unassigned`. */
-export type Unkeyed = Unassigned
 
 /** The same for a hook that reads partition counts itself. */
 export interface RefreshingOptions<T = never> extends Options<T> {

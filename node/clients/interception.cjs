@@ -10,8 +10,8 @@
 
 /** @typedef {Record<string | symbol, any>} Producer */
 
-/** Records which function has set up a producer. All copies of this package share the symbol. */
-const CLAIMED_BY = Symbol.for('copartition.claimedBy')
+/** Marks a producer that has a partitioner. All copies of this package share the symbol. */
+const CLAIMED = Symbol.for('copartition.claimed')
 
 /**
  * Returns the native client of a `Producer` or a `HighLevelProducer`, or throws if it has none.
@@ -38,22 +38,19 @@ function missingMemberError(member) {
 }
 
 /**
- * Marks a producer as set up by a function, and throws if two partitioners would then compete for
- * its records. Only `partitioned` may be repeated, because each of its wrappers is separate.
+ * Marks a producer as set up. Throws if it already is, because two partitioners would then compete
+ * for its records.
  *
  * @param {Producer} producer
- * @param {'setPartitioner' | 'partitioned'} functionName
  */
-function claimProducer(producer, functionName) {
-  const earlier = producer[CLAIMED_BY]
-  if (earlier === 'setPartitioner' || (earlier === 'partitioned' && functionName !== earlier)) {
+function claimProducer(producer) {
+  if (producer[CLAIMED]) {
     const message =
-      `${earlier} has already been called for this producer: call only setPartitioner, once, ` +
+      'setPartitioner has already been called for this producer: call it once, ' +
       "and list each topic's partitioner in topics"
     throw Object.assign(new TypeError(message), { code: 'input' })
   }
-  // Unlike `Object.defineProperty`, this accepts a frozen producer, which `partitioned` can wrap.
-  Reflect.defineProperty(producer, CLAIMED_BY, { value: functionName, configurable: true })
+  Object.defineProperty(producer, CLAIMED, { value: true, configurable: true })
 }
 
 /**

@@ -3,19 +3,17 @@
 // A partitioner for kafkajs.
 
 const native = require('#native')
+const { withArity } = require('../runtime/options.cjs')
 const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 const CLIENT = {
-  formatCall: (name) => `createPartitioner('${name}')`,
   defaultName: "'kafkajs', or 'kafkajs@1' before version 2",
   fetchesCounts: false,
 }
 
 function createPartitioner(partitioner, options) {
-  // kafkajs 2 matches Java, so a call without arguments moves no key and needs no warning.
-  const name = arguments.length === 0 ? 'java' : partitioner
-  return partitionerOf(openDropIns(CLIENT, name, options))
+  return partitionerOf(openDropIns(CLIENT, partitioner, options))
 }
 
 // Called with a record, this is the partitioner. Called without one, as kafkajs does once per
@@ -73,4 +71,4 @@ const available = (partitionMetadata) =>
 
 const hasLeader = ({ leader }) => leader >= 0
 
-module.exports = { createPartitioner }
+module.exports = withArity({ createPartitioner })

@@ -2,7 +2,7 @@
 
 import type { Options } from './drop_in'
 
-export type { Options, Unassigned, Unkeyed } from './drop_in'
+export type { Options, Unassigned } from './drop_in'
 
 /** The arguments that kafkajs passes to its partitioner for a record. */
 export interface PartitionerRecord {
@@ -44,5 +44,3 @@ export interface Partitioner {
 export function createPartitioner(partitioner: string, options?: Options): Partitioner
 /** This overload accepts `topics` of an `interface` type. */
 export function createPartitioner<T = never>(partitioner: string, options?: Options<T>): Partitioner
-/** @deprecated Name the partitioner. Without a name it is `java`. */
-export function createPartitioner(partitioner?: string, options?: Options): Partitioner

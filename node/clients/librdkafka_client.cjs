@@ -79,11 +79,11 @@ const partitionerIn = (config) => readSettings(config).get('partitioner') ?? 'co
 /**
  * Returns a producer's limits. A setting that is not configured has librdkafka's default.
  *
- * @param {Client | null | undefined} client
+ * @param {Client} client
  * @returns {Limits}
  */
 function limitsOf(client) {
-  const settings = readSettings(client?.globalConfig, client?.topicConfig)
+  const settings = readSettings(client.globalConfig, client.topicConfig)
   /** @type {(name: string, defaultValue: number) => number} */
   const getInteger = (name, defaultValue) => parseInteger(settings.get(name)) ?? defaultValue
 

@@ -8,6 +8,8 @@ const { limitsOf, partitionerIn } = require('./librdkafka_client.cjs')
 const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
+const CLIENT = { fetchesCounts: true }
+
 // The placement of a topic that is left to the client. It never has to choose a partition.
 const UNCHANGED = /** @type {LibrdkafkaPlacement} */ ({ isSetIn: () => true, needsCount: () => false })
 
@@ -20,14 +22,14 @@ function checkProducer(producer, wanted, methods) {
   throw Object.assign(new TypeError(message), { code: 'key_type' })
 }
 
-// Validates a wrapper's arguments: either a name and options, or only options with `topics`.
+// Validates the arguments of `setPartitioner`: either a name and options, or only options with `topics`.
 // `placementOf` returns a topic's placement, and `clientLimits` returns a client's limits, with the
 // option `refreshInterval` if it was given. `checkConfig` must get the producer's configuration.
-function openPlacements(description, nameOrOptions, optionsAfterName) {
+function openPlacements(nameOrOptions, optionsAfterName) {
   const hasOnlyTopics = nameOrOptions?.topics !== undefined && optionsAfterName === undefined
   const options = hasOnlyTopics ? nameOrOptions : optionsAfterName
   // Without a name, the drop-in for unlisted topics only serves to validate the options.
-  const dropIns = openDropIns(description, hasOnlyTopics ? 'librdkafka' : nameOrOptions, options)
+  const dropIns = openDropIns(CLIENT, hasOnlyTopics ? 'librdkafka' : nameOrOptions, options)
   const [, , , refreshInterval] = dropIns.unlisted
   const hasRefreshInterval = options?.refreshInterval !== undefined
   // Kept for each client, since every held record needs them and reading the settings is slow.
@@ -38,7 +40,7 @@ function openPlacements(description, nameOrOptions, optionsAfterName) {
     if (limits === undefined) {
       limits = limitsOf(client)
       if (hasRefreshInterval) limits.refresh = refreshInterval
-      if (client) limitsByClient.set(client, limits)
+      limitsByClient.set(client, limits)
     }
     return limits
   }
@@ -48,7 +50,7 @@ function openPlacements(description, nameOrOptions, optionsAfterName) {
   function checkConfig(config) {
     if (!mustCheckConfig || !config) return
     mustCheckConfig = false
-    warnIfUnlistedTopicsMove(description.name, nameOrOptions, partitionerIn(config))
+    warnIfUnlistedTopicsMove(nameOrOptions, partitionerIn(config))
   }
 
   const placementOf = createTopicLookup(dropIns, (dropIn) =>
@@ -58,13 +60,13 @@ function openPlacements(description, nameOrOptions, optionsAfterName) {
 }
 
 // The call is valid, so this is no DeprecationWarning, which --throw-deprecation would throw.
-function warnIfUnlistedTopicsMove(functionName, name, configured) {
+function warnIfUnlistedTopicsMove(name, configured) {
   const [, , , , , setting] = native.openDropIn(name, undefined, false)
   if (setting === configured) return
   const message =
     `copartition uses '${name}' for the topics that are not listed in topics, but the producer's ` +
     `own partitioner is ${configured}, so their records can go to other partitions. ` +
-    `To change only the listed topics, write ${functionName}(producer, { topics }). ` +
+    'To change only the listed topics, write setPartitioner(producer, { topics }). ' +
     'If this code has already sent records to the other topics, that edit moves their keys back.'
   process.emitWarning(message, { code: 'partitioner_mismatch' })
 }
@@ -87,7 +89,7 @@ class LibrdkafkaPlacement {
 
   // Whether librdkafka does the same by itself with the producer's configuration, which is read once.
   isSetIn(config) {
-    this.#isSet ??= Boolean(config) && partitionerIn(config) === this.#setting
+    this.#isSet ??= partitionerIn(config) === this.#setting
     return this.#isSet
   }
 

@@ -1,79 +1,66 @@
+// @ts-check
 'use strict'
 
 // A partitioner for the producers of node-rdkafka, and for those with the same API in
-// @confluentinc/kafka-javascript. `setPartitioner` changes the producer itself, and `partitioned`
-// wraps it.
+// @confluentinc/kafka-javascript. It changes only the native client, so the producer's public
+// methods stay free for subclasses and decorators.
 
-const { clientError } = require('./librdkafka_client.cjs')
-const { forwardTo, originalMethod, wrapSubclass } = require('./producer_subclass.cjs')
-const { RdkafkaRouter, checkRdkafkaProducer } = require('./rdkafka_router.cjs')
-const { setPartitioner } = require('./rdkafka_set_partitioner.cjs')
-const { forwardProduce } = require('./replaced_produce.cjs')
+const { withArity } = require('../runtime/options.cjs')
+const {
+  claimProducer,
+  defineMethod,
+  getNativeClient,
+  interceptMethod,
+} = require('./interception.cjs')
+const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
+const { RdkafkaRouter } = require('./rdkafka_router.cjs')
 
-const CLIENT = {
-  name: 'partitioned',
-  formatCall: (name) => `partitioned(producer, '${name}')`,
-  defaultName: "'node-rdkafka'",
-  fetchesCounts: true,
-}
+const EXPECTED_PRODUCER = 'a Producer or HighLevelProducer of node-rdkafka'
 
-function partitioned(producer, partitioner, options) {
-  checkRdkafkaProducer(producer)
-  const router = new RdkafkaRouter(CLIENT, producer, partitioner, options)
-  producer.prependListener?.('ready', (_, metadata) => router.counts.resume(metadata))
-  // The setting `partition` replaces null. Only in node-rdkafka, it replaces undefined too.
-  const defaultsUndefined = !router.isConfluent
-  // A HighLevelProducer first serializes, and then calls its `_oldProduce`.
-  const name = producer._oldProduce === undefined ? 'produce' : '_oldProduce'
-  const plain = {
-    produce: forwardProduce(producer, name, produce),
-    beginTransaction: forwardTo(producer, 'beginTransaction'),
-    commitTransaction: forwardTo(producer, 'commitTransaction'),
-    disconnect: forwardTo(producer, 'disconnect'),
-  }
+/**
+ * Makes the producer use a partitioner, and returns it. `node-rdkafka.d.ts` has the details.
+ *
+ * @param {import('./interception.cjs').Producer} producer
+ * @param {unknown} partitioner
+ * @param {unknown} [options]
+ */
+function setPartitioner(producer, partitioner, options) {
+  checkProducer(producer, EXPECTED_PRODUCER, ['produce', 'getMetadata'])
+  const nativeClient = getNativeClient(producer)
+  const router = new RdkafkaRouter(producer, openPlacements(partitioner, options))
+  claimProducer(producer)
+  defineMethod(producer, 'fetchPartitionCount', (topic) => router.fetchCount(topic))
 
-  async function fetchPartitionCount(topic) {
-    const count = await router.fetchCount(topic)
-    // The producer may be another wrapper, for other topics.
-    await originalMethod(producer, 'fetchPartitionCount')?.call(producer, topic)
-    return count
-  }
+  const produce = nativeClient.produce.bind(nativeClient)
+  defineMethod(nativeClient, 'produce', (topic, partition, value, key, ...others) => {
+    const chosen = router.choosePartition(topic, partition, key)
+    const errorCode = produce(topic, chosen, value, key, ...others)
+    router.counts.refreshIfStale(topic, errorCode)
+    return errorCode
+  })
 
-  function partitionOf(topic, partition, key) {
-    const isDefault = partition === null || (partition === undefined && defaultsUndefined)
-    return router.choosePartition(topic, isDefault ? producer.defaultPartition : partition, key)
-  }
-
-  function beginTransaction(done) {
-    return router.beginTransaction(plain.beginTransaction, done)
-  }
-
-  function commitTransaction(...given) {
+  interceptMethod(nativeClient, 'beginTransaction', (begin, callback) =>
+    router.beginTransaction(begin, callback),
+  )
+  interceptMethod(nativeClient, 'commitTransaction', (commit, timeout, callback) => {
     const error = router.findCommitError()
-    if (!error) return plain.commitTransaction(...given)
-    setImmediate(given.at(-1), clientError(error.code, error.message, error))
-  }
+    if (error) setImmediate(callback, error)
+    else commit(timeout, callback)
+  })
 
-  function disconnect(...given) {
+  /** @type {(info: unknown, metadata: import('./librdkafka_client.cjs').Metadata) => void} */
+  const resume = (_, metadata) => router.counts.resume(metadata)
+  producer.prependListener('ready', resume)
+  interceptMethod(nativeClient, 'connect', (connect, ...args) => {
+    // A program may remove all listeners before it reconnects.
+    producer.off('ready', resume).prependListener('ready', resume)
+    return connect(...args)
+  })
+  interceptMethod(nativeClient, 'disconnect', (disconnect, ...args) => {
     router.counts.stop()
-    return plain.disconnect(...given)
-  }
-
-  function produce(topic, partition, message, key, ...others) {
-    const placed =
-      typeof topic === 'string' && producer.isConnected()
-        ? partitionOf(topic, partition, key)
-        : partition
-    try {
-      return plain.produce(topic, placed, message, key, ...others)
-    } catch (error) {
-      router.counts.refreshIfStale(topic, error.code)
-      throw error
-    }
-  }
-
-  const methods = { [name]: produce, fetchPartitionCount, beginTransaction, commitTransaction, disconnect }
-  return wrapSubclass(producer, methods)
+    return disconnect(...args)
+  })
+  return producer
 }
 
-module.exports = { partitioned, setPartitioner }
+module.exports = withArity({ setPartitioner })

@@ -1,4 +1,4 @@
 import hook from './node-rdkafka.cjs'
 
 export default hook
-export const { partitioned, setPartitioner } = hook
+export const { setPartitioner } = hook

@@ -5,7 +5,6 @@
 // of which plugs into one Kafka client.
 
 const native = require('#native')
-const { defaultPartitioner, withUnassigned } = require('../runtime/deprecated.cjs')
 
 /**
  * One validated partitioner: `[handle, unassigned, needsCount, refreshInterval, leavesNullKey,
@@ -30,10 +29,8 @@ const { defaultPartitioner, withUnassigned } = require('../runtime/deprecated.cj
 
 /**
  * @typedef {object} Client Describes the drop-in for one Kafka client.
- * @property {string} [name] The function's name, if it takes a producer as its first argument.
- * @property {(name: string) => string} [formatCall] Returns the code that creates the drop-in, for
- *   the warning about a missing partitioner name. Without this function, that is an error.
- * @property {string} defaultName The name of the client's default partitioner, for messages.
+ * @property {string} [defaultName] The name of the client's default partitioner, for the errors of a
+ *   drop-in that cannot see the producer.
  * @property {boolean} fetchesCounts Whether the drop-in takes a producer and fetches partition
  *   counts itself. It then accepts the option `refreshInterval`, and `topics` without a name.
  */
@@ -42,7 +39,7 @@ const { defaultPartitioner, withUnassigned } = require('../runtime/deprecated.cj
 const TOPIC_NAME = /^(?!\.\.?$)[\w.-]{1,249}$/
 
 /**
- * Validates the arguments of a drop-in. The deprecated option `unkeyed` is accepted too.
+ * Validates the arguments of a drop-in.
  *
  * @param {Client} client
  * @param {any} partitioner The name of the partitioner for the topics that `topics` does not list.
@@ -57,15 +54,24 @@ function openDropIns(client, partitioner, options) {
   if (hasOptionsFirst || (partitioner === undefined && topics !== undefined)) {
     const message = client.fetchesCounts
       ? 'to change only the listed topics, pass all options as the second argument: ' +
-        `${client.name}(producer, { topics: { orders: 'java' } })`
+        "setPartitioner(producer, { topics: { orders: 'java' } })"
       : 'with topics, the first argument must name the partitioner of all other topics: ' +
         `the client's default is ${client.defaultName}`
     throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
   }
 
+  if (partitioner === undefined) {
+    const hint = client.fetchesCounts
+      ? "pass { topics: { orders: 'java' } } to change only the listed topics, or a name such as " +
+        "'java' to change all of them"
+      : `pass a name such as 'java'. The client's default is ${client.defaultName}`
+    const message = `a partitioner is required, got undefined: ${hint}`
+    throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
+  }
+
   /** @param {any} name */
-  const open = (name) => native.openDropIn(name, withUnassigned(options), client.fetchesCounts)
-  const unlisted = open(partitioner === undefined ? defaultPartitioner(client) : partitioner)
+  const open = (name) => native.openDropIn(name, options, client.fetchesCounts)
+  const unlisted = open(partitioner)
 
   /** @type {DropIns['listed']} */
   const listed = []

@@ -227,9 +227,9 @@ class PartitionCounts {
       const { code } = /** @type {ClientError} */ (error)
       this.#timeoutMs = code === CODES.TIMED_OUT ? LONG_TIMEOUT_MS : SHORT_TIMEOUT_MS
       if (NO_RESPONSE_CODES.includes(code)) delayMs = Math.min(refreshIntervalMs, REFRESH_RETRY_MS)
-      // The client can also be disconnected without a call of `stop`, for example through the
-      // unwrapped producer. It then fails with a plain `Error`, whereas every error from librdkafka
-      // has a code. No timer is set in that case, and `known` restarts the refreshes.
+      // The client can also be disconnected without a call of `stop`, as after a failed attempt to
+      // connect. It then fails with a plain `Error`, whereas every error from librdkafka has a
+      // code. No timer is set in that case, and `known` restarts the refreshes.
       isConnected = code !== undefined
       throw error
     } finally {

@@ -4,6 +4,7 @@
 
 const { subscribe } = require('node:diagnostics_channel')
 const native = require('#native')
+const { withArity } = require('../runtime/options.cjs')
 const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
@@ -13,7 +14,6 @@ const { unassignedTopics } = require('./unassigned_topics.cjs')
 const ANY_COUNT = 2 ** 31 - 1
 const GIVEN = 'given by the client, as @platformatic/kafka does from 1.33.0 on'
 const CLIENT = {
-  formatCall: (name) => `partitioner('${name}')`,
   defaultName: "'platformatic'",
   fetchesCounts: false,
 }
@@ -70,4 +70,4 @@ function checked(given) {
   return given
 }
 
-module.exports = { partitioner }
+module.exports = withArity({ partitioner })

@@ -5,7 +5,7 @@
 
 import type { Options } from './drop_in'
 
-export type { Options, Unassigned, Unkeyed } from './drop_in'
+export type { Options, Unassigned } from './drop_in'
 
 /** The client's option `partitioner`, of a producer or of one `send`. */
 export type Partitioner = (
@@ -42,5 +42,3 @@ export type Partitioner = (
 export function partitioner(partitioner: string, options?: Options): Partitioner
 /** This overload accepts `topics` of an `interface` type. */
 export function partitioner<T = never>(partitioner: string, options?: Options<T>): Partitioner
-/** @deprecated Name the partitioner. Without a name it is `java`. */
-export function partitioner(partitioner?: string, options?: Options): Partitioner

@@ -1,28 +1,15 @@
 // @ts-check
 'use strict'
 
-// Chooses the partitions of a `Producer` or `HighLevelProducer` of node-rdkafka, for both
-// `setPartitioner` and `partitioned`. Its `produce` cannot wait, so the user fetches each topic's
-// partition count first.
+// Chooses the partitions of a `Producer` or `HighLevelProducer` of node-rdkafka. Its `produce` cannot
+// wait, so the user fetches each topic's partition count first.
 
 const native = require('#native')
-const { claimProducer } = require('./interception.cjs')
 const { CODES, requestCount } = require('./librdkafka_client.cjs')
-const { checkProducer, openPlacements } = require('./librdkafka_placement.cjs')
 const { PartitionCounts } = require('./partition_counts.cjs')
 
 /** How long `fetchCount` retries. */
 const FETCH_TIMEOUT_MS = 30_000
-const EXPECTED_PRODUCER = 'a Producer or HighLevelProducer of node-rdkafka'
-
-/**
- * Throws unless the argument has the public methods of a producer.
- *
- * @param {unknown} producer
- */
-function checkRdkafkaProducer(producer) {
-  checkProducer(producer, EXPECTED_PRODUCER, ['produce', 'getMetadata'])
-}
 
 /** The partitioners, partition counts and transaction state of one producer. */
 class RdkafkaRouter {
@@ -32,16 +19,10 @@ class RdkafkaRouter {
   #failedTopics = new Set()
 
   /**
-   * Validates the user's arguments, and claims the producer.
-   *
-   * @param {import('./open_drop_in.cjs').Client & { name: 'setPartitioner' | 'partitioned' }} dropIn
    * @param {any} producer
-   * @param {unknown} partitioner
-   * @param {unknown} options
+   * @param {ReturnType<typeof import('./librdkafka_placement.cjs').openPlacements>} placements
    */
-  constructor(dropIn, producer, partitioner, options) {
-    const { placementOf, clientLimits, checkConfig } = openPlacements(dropIn, partitioner, options)
-    claimProducer(producer, dropIn.name)
+  constructor(producer, { placementOf, clientLimits, checkConfig }) {
     this.#placementOf = placementOf
     this.counts = new PartitionCounts(
       (topic, timeout) => requestCount(producer, topic, timeout),
@@ -49,11 +30,10 @@ class RdkafkaRouter {
     )
 
     // Only Confluent's client has this method.
-    this.isConfluent = producer.setPollInBackground !== undefined
+    const isConfluent = producer.setPollInBackground !== undefined
     // Without a topic configuration, Confluent's client uses the global one, and node-rdkafka uses an
-    // empty one. An object with neither is no real client, so its partitioner is unknown.
-    const { topicConfig, globalConfig } = producer
-    this.#config = topicConfig ?? (this.isConfluent ? globalConfig : globalConfig && {})
+    // empty one.
+    this.#config = producer.topicConfig ?? (isConfluent ? producer.globalConfig : {})
     checkConfig(this.#config)
   }
 
@@ -112,4 +92,4 @@ class RdkafkaRouter {
   }
 }
 
-module.exports = { RdkafkaRouter, checkRdkafkaProducer }
+module.exports = { RdkafkaRouter }

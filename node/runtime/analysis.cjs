@@ -13,10 +13,9 @@
 // convert an iterable to an array.
 
 const native = require('#native')
-const deprecated = require('./deprecated.cjs')
 const { document } = require('./document.cjs')
 const { copyRecord, isBytes, list } = require('./list.cjs')
-const { PLAN_ARGUMENT, isObject, withoutStrayFormat } = require('./options.cjs')
+const { PLAN_ARGUMENT, isObject, refuseExtra, withoutStrayFormat } = require('./options.cjs')
 
 /** @typedef {(...args: any[]) => any} AnalysisFunction `index.d.ts` has the exact types. */
 
@@ -32,9 +31,10 @@ const BYTES_TAG = '\0hex'
 /** @type {AnalysisFunction} */
 function identify(keys, observed, partitions, options) {
   if (isRecordForm(observed, partitions)) {
+    refuseExtra('identify', [options])
     const [records, count, userOptions] = [keys, observed, partitions]
     const { keys: keyColumn, observed: partitionColumn, ...metadata } = recordsToColumns(records)
-    return identify(keyColumn, partitionColumn, count, { ...metadata, ...userOptions })
+    return identify(keyColumn, partitionColumn, count, withMetadata(userOptions, metadata))
   }
   return document(analysis.identify(list, keys, observed, partitions, options))
 }
@@ -42,9 +42,10 @@ function identify(keys, observed, partitions, options) {
 /** @type {AnalysisFunction} */
 function splitKeys(keys, observed, partitions, options) {
   if (isRecordForm(observed, partitions)) {
+    refuseExtra('splitKeys', [options])
     const [records, count, userOptions] = [keys, observed, partitions]
     const { keys: keyColumn, observed: partitionColumn, ...metadata } = recordsToColumns(records)
-    return splitKeys(keyColumn, partitionColumn, count, { ...metadata, ...userOptions })
+    return splitKeys(keyColumn, partitionColumn, count, withMetadata(userOptions, metadata))
   }
   return document(analysis.splitKeys(list, keys, observed, partitions, options))
 }
@@ -52,12 +53,13 @@ function splitKeys(keys, observed, partitions, options) {
 /** @type {AnalysisFunction} */
 function verify(keys, observed, partitions, partitioner, options) {
   if (isRecordForm(observed, partitions)) {
+    refuseExtra('verify', [options])
     const [records, count] = [keys, observed]
     const [name, userOptions] = splitNameAndOptions(partitions, partitioner)
     const columns = recordsToColumns(records)
     // `verify` has no option `tombstones`.
     const metadata = { offsets: columns.offsets, timestamps: columns.timestamps }
-    return verify(columns.keys, columns.observed, count, name, { ...metadata, ...userOptions })
+    return verify(columns.keys, columns.observed, count, name, withMetadata(userOptions, metadata))
   }
   const [name, userOptions] = splitNameAndOptions(partitioner, options)
   return document(analysis.verify(list, keys, observed, partitions, name, userOptions))
@@ -66,8 +68,7 @@ function verify(keys, observed, partitions, partitioner, options) {
 /** @type {AnalysisFunction} */
 function spread(keys, partitions, partitioner, options) {
   const [name, userOptions] = splitNameAndOptions(partitioner, options)
-  const currentOptions = deprecated.withUnassigned(userOptions)
-  return document(analysis.spread(list, keys, partitions, name, currentOptions))
+  return document(analysis.spread(list, keys, partitions, name, userOptions))
 }
 
 /** @type {AnalysisFunction} */
@@ -119,6 +120,18 @@ function checkConfig(client, settings, like) {
  */
 function isRecordForm(secondArgument, thirdArgument) {
   return typeof secondArgument !== 'object' && typeof thirdArgument !== 'number'
+}
+
+/**
+ * Adds the columns that were read from records to the options. Anything but an object of options
+ * is passed on unchanged, and the native module rejects it.
+ *
+ * @param {any} options
+ * @param {object} metadata
+ */
+function withMetadata(options, metadata) {
+  const isOptions = isObject(options) && !Array.isArray(options) && !('then' in options)
+  return isOptions || options === undefined ? { ...metadata, ...options } : options
 }
 
 /**

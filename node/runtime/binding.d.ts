@@ -119,9 +119,6 @@ export declare function countUnknown(topic: any, reason: CountUnknownReason): ne
 /** The reason why a drop-in partitioner does not know a topic's partition count. */
 export type CountUnknownReason = 'platformatic' | 'node-rdkafka' | 'missing' | 'incomplete'
 
-/** Converts a value of the field `nullKey` to the spelling of the deprecated field `missingKey`. */
-export declare function deprecatedPolicy(policy: string): string
-
 /** Shows the partition that each Kafka client gives one key. */
 export declare function explain(key: any, partitions: Count, options: any): string
 
@@ -142,9 +139,6 @@ export declare function hashBatch(toArray: any, pack: any, allocate: any, keys: 
 
 /** Finds the partitioners that wrote a topic's records. */
 export declare function identify(toArray: any, keys: any, observed: any, partitions: Count, options: any): string
-
-/** Returns whether a partitioner has this name. */
-export declare function isPartitioner(name: string): boolean
 
 /**
  * Returns a topic's partition ids in the order in which a Java producer lists them. `total` is the

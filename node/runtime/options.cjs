@@ -1,18 +1,15 @@
 // @ts-check
 'use strict'
 
-// Ensures that no function of the package silently ignores options, which could give wrong
-// partitions. An options argument is either used or rejected.
-//
-// Not every extra argument can be rejected, because the functions are also used as callbacks:
-// `keys.map(murmur2)` calls `murmur2(key, index, keys)`. This file tells the two cases apart.
+// Ensures that a function uses each argument or refuses it, because an ignored partition count, name
+// or option would give wrong partitions. Only the index and the array from `keys.map` are ignored.
 
 const native = require('#native')
 
-const EXPECTED_AFTER_KEY =
-  'left out: only partition(key, count, name, options) takes a count and a name with the key'
-
 const PLAN_ARGUMENT = 'one object, as in plan({ partitions: 6, to: 8, keys })'
+const KEY_ALONE =
+  'left out: pass only the key, as in (key) => p.partition(key). ' +
+  'Only partition(key, count, name, options) takes a count and a name'
 
 /**
  * @param {unknown} value
@@ -21,95 +18,62 @@ const PLAN_ARGUMENT = 'one object, as in plan({ partitions: 6, to: 8, keys })'
 const isObject = (value) => typeof value === 'object' && value !== null
 
 /**
- * Returns whether three arguments look like those that a callback gets.
+ * Returns whether the arguments after the first are those that `keys.map(murmur2)` adds.
  *
- * `map` and similar functions pass an index or a property name, and then the collection.
- * `String.replace` passes the offset of the match, and then the whole string. For example,
- * `('a', 0, ['a'])` and `('b', 1, 'ab')` look like callback arguments, but `('a', 6, 'java')` does
- * not.
- *
- * @param {unknown} value
- * @param {any} position
- * @param {unknown} collection
+ * @param {unknown} index
+ * @param {unknown} array
  */
-function isCallback(value, position, collection) {
-  if (typeof collection === 'string' && typeof value === 'string' && typeof position === 'number') {
-    return position <= collection.length && collection.startsWith(value, position)
-  }
-  if (!isObject(collection)) return false
-  // The collection is an iterable, or an object that has the property whose name is in `position`.
-  return Symbol.iterator in collection || (!isObject(position) && position in collection)
-}
+const isFromMap = (index, array) => typeof index === 'number' && Array.isArray(array)
 
 /**
- * Returns whether the caller meant an argument as options, such as `{ keyFormat: 'hex' }`. Throws
- * if a string or an object follows it, since that would be ignored.
- *
- * @param {unknown} argument
- * @param {unknown} nextArgument
- * @param {unknown} firstArgument The first argument of the call.
- * @param {string} expected What the error says that the following argument must be.
- */
-function isMeantAsOptions(argument, nextArgument, firstArgument, expected) {
-  if (isCallback(firstArgument, argument, nextArgument)) return false
-  if (isObject(nextArgument) || typeof nextArgument === 'string') {
-    native.refuseArgument('the last argument', expected, nextArgument)
-  }
-
-  // `Array.from` passes an index to its callback, and a stream's `map` passes `{ signal }`.
-  if (argument === undefined || argument === null || typeof argument === 'number') return false
-  const isFromStream =
-    isObject(argument) && 'signal' in argument && Object.keys(argument).length <= 1
-  return !isFromStream
-}
-
-/**
- * Returns the key's bytes in the format `options.keyFormat`, or the key unchanged if there is none.
- *
- * @param {unknown} key
- * @param {unknown} options
- * @param {unknown} [nextArgument] The argument after the options.
- */
-const formatted = (key, options, nextArgument) =>
-  isMeantAsOptions(options, nextArgument, key, EXPECTED_AFTER_KEY)
-    ? native.formattedKey(key, options)
-    : key
-
-/**
- * Throws if a function got options after its last parameter.
+ * Throws if a function got an argument after its last parameter.
  *
  * @param {string} functionName
- * @param {unknown} extraArgument The first argument that the function has no parameter for.
- * @param {unknown} [nextArgument]
- * @param {unknown} [firstArgument] The first argument of the call.
+ * @param {unknown[]} extras The arguments that the function has no parameter for.
  */
-function refuseOptions(functionName, extraArgument, nextArgument, firstArgument) {
-  const parameters = functionName === 'plan' ? PLAN_ARGUMENT : 'no further argument'
-  const expected = `left out here, since ${functionName} takes ${parameters}`
-  if (isMeantAsOptions(extraArgument, nextArgument, firstArgument, expected)) {
-    native.refuseArgument('options', expected, extraArgument)
-  }
+function refuseExtra(functionName, extras) {
+  const extra = extras.find((argument) => argument !== undefined)
+  if (extra === undefined) return
+  const takes = functionName === 'plan' ? PLAN_ARGUMENT : 'no further argument'
+  native.refuseArgument(
+    'the last argument',
+    `left out, since ${functionName} takes ${takes}`,
+    extra,
+  )
 }
 
 /**
- * Wraps each function, so that it throws if it gets options after its last parameter.
+ * Reads the arguments of a function that takes one key and its options. Returns the key's bytes in
+ * the format `options.keyFormat`, or the key unchanged if there is none.
  *
- * @param {Record<string, Function>} functions
- * @param {Record<string, number>} arities The number of parameters of each function. The default
- *   is 1.
+ * @param {string} functionName
+ * @param {unknown} key
+ * @param {unknown} options
+ * @param {unknown[]} extras The arguments after the options.
  */
-function withoutOptions(functions, arities) {
-  const wrappers = Object.entries(functions).map(([name, original]) => {
-    const arity = arities[name] ?? 1
-    // The method syntax gives the wrapper the original's name, which stack traces show.
-    return {
-      /** @param {unknown[]} args */
-      [name](...args) {
-        if (args.length > arity) refuseOptions(name, args[arity], args[arity + 1], args[0])
-        return original(...args)
-      },
-    }
-  })
+function formatted(functionName, key, options, extras) {
+  if (extras.length === 1 && isFromMap(options, extras[0])) return key
+  if (typeof options === 'number') native.refuseArgument('the second argument', KEY_ALONE, options)
+  if (extras.length > 0) refuseExtra(functionName, extras)
+  return options === undefined ? key : native.formattedKey(key, options)
+}
+
+/**
+ * Wraps each function, so that it throws if it gets more arguments than it declares parameters.
+ *
+ * @template {Record<string, Function>} T
+ * @param {T} functions
+ * @returns {T}
+ */
+function withArity(functions) {
+  const wrappers = Object.entries(functions).map(([name, original]) => ({
+    /** @param {unknown[]} args The method syntax keeps the name, which stack traces show. */
+    [name](...args) {
+      const isMapped = original.length === 1 && args.length === 3 && isFromMap(args[1], args[2])
+      if (args.length > original.length && !isMapped) refuseExtra(name, args.slice(original.length))
+      return original(...args)
+    },
+  }))
   return Object.assign({}, ...wrappers)
 }
 
@@ -136,12 +100,4 @@ function withoutStrayFormat(object, allowedName) {
   throw Object.assign(new TypeError(message), { code: 'key_type' })
 }
 
-module.exports = {
-  PLAN_ARGUMENT,
-  formatted,
-  isCallback,
-  isObject,
-  refuseOptions,
-  withoutStrayFormat,
-  withoutOptions,
-}
+module.exports = { PLAN_ARGUMENT, formatted, isObject, refuseExtra, withArity, withoutStrayFormat }

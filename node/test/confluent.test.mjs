@@ -1,4 +1,4 @@
-// Both functions for @confluentinc/kafka-javascript, on a producer that records what it is given.
+// `setPartitioner` for @confluentinc/kafka-javascript, on a producer that records what it is given.
 // `librdkafka_clients.mjs` has the real ones.
 
 import assert from 'node:assert/strict'
@@ -6,11 +6,10 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { callbackify, promisify } from 'node:util'
 import { partition } from 'copartition'
-import dropIn, { partitioned } from 'copartition/confluent'
-import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { setPartitioner } from 'copartition/confluent'
+import { ProducerDouble } from './producer_double.mjs'
 import { until } from './until.mjs'
 
-const testBoth = forBothFunctions(dropIn)
 const topic = 'orders'
 const INTERNAL_NAMES = {
   transaction: 'beginTransaction',
@@ -19,44 +18,30 @@ const INTERNAL_NAMES = {
   abort: 'abortTransaction',
 }
 
-test('each record gets its partition, and messages and options are as they were', async () => {
+test('each record gets the partition of the bytes that the client sends', async () => {
   for (const rule of ['java', 'librdkafka', 'sarama:hash', 'kafkajs@1']) {
     const own = new Recording(7)
-    const producer = partitioned(own, rule)
+    const producer = setPartitioner(own, rule)
     const keys = ['user-3', 'schlüssel', '\ud800', Buffer.from([0, 255]), new Int8Array([65]), 42]
-    const messages = keys.map((key) => Object.freeze({ key, value: 'v', headers: { a: 'b' } }))
+    const messages = keys.map((key) => Object.freeze({ key, value: 'v' }))
     await producer.send(Object.freeze({ topic, messages: Object.freeze(messages) }))
     const bytes = ['user-3', 'schlüssel', '\ufffd', Buffer.from([0, 255]), 'A', '42']
-    const wanted = keys.map((key, at) => {
-      return { key, value: 'v', headers: { a: 'b' }, partition: partition(bytes[at], 7, rule) }
-    })
-    assert.deepEqual(own.sent, [{ topic, messages: wanted }])
+    assert.deepEqual(own.partitions(), bytes.map((key) => partition(key, 7, rule)))
   }
 })
 
-testBoth('a batch and what is only like an array are placed, too', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('a batch and what is only like an array are placed, too', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   const message = { key: 'user-3', value: 'v' }
   await producer.send({ topic, messages: { length: 1, 0: message } })
   await producer.sendBatch({ topicMessages: [{ topic, messages: [message, message] }], more: 1 })
   assert.deepEqual(own.partitions(), [5, 5, 5])
 })
 
-test('an admin client that could not connect is not the last', async () => {
+test('a partition that is named is kept, and no count is asked for', async () => {
   const own = new Recording(6)
-  const producer = partitioned(own, 'java')
-  const admin = own.dependentAdmin()
-  own.dependentAdmin = () => ({ ...admin, connect: () => Promise.reject(new Error('away')) })
-  await assert.rejects(producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] }), /away/)
-  own.dependentAdmin = () => admin
-  await producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
-  assert.deepEqual(own.partitions(), [5])
-})
-
-testBoth('a partition that is named is kept, and no count is asked for', async (install) => {
-  const own = createProducer(install, 6)
-  await install(own, 'java').send({
+  await setPartitioner(own, 'java').send({
     topic,
     messages: [
       { key: 'user-3', value: 'v', partition: 0 },
@@ -67,9 +52,9 @@ testBoth('a partition that is named is kept, and no count is asked for', async (
   assert.equal(own.asked, 0)
 })
 
-testBoth('a record without a key is left to the client, and an unassigned key is drawn', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'librdkafka')
+test('a record without a key is left to the client, and an unassigned key is drawn', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'librdkafka')
   // The client makes no key of an empty buffer, and an empty key of an empty string.
   const keyless = [{ value: 'v' }, { key: null, value: 'v' }, { key: Buffer.alloc(0), value: 'v' }]
   await producer.send({ topic, messages: keyless })
@@ -85,9 +70,9 @@ testBoth('a record without a key is left to the client, and an unassigned key is
   )
 })
 
-testBoth('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   const buffer = Buffer.from('abc')
   const parts = [buffer.subarray(0, 0), new Uint16Array(buffer.buffer, 0, 0)]
   const wholes = [Buffer.alloc(0), Buffer.from(''), Buffer.allocUnsafe(0), Buffer.concat([])]
@@ -97,17 +82,17 @@ testBoth('an empty part of a buffer is sent as an empty key, and an empty buffer
   assert.deepEqual(own.partitions(), [empty, empty, ...Array(5).fill(undefined)])
 })
 
-testBoth('a record without a key is hashed where the partitioner does', async (install) => {
-  const own = createProducer(install, 6)
-  await install(own, 'librdkafka:murmur2').send({ topic, messages: [{ value: 'v' }] })
+test('a record without a key is hashed where the partitioner does', async () => {
+  const own = new Recording(6)
+  await setPartitioner(own, 'librdkafka:murmur2').send({ topic, messages: [{ value: 'v' }] })
   assert.deepEqual(own.partitions(), [partition(null, 6, 'librdkafka:murmur2')])
 })
 
-testBoth('round robin, sticky and error place records without a key', async (install) => {
+test('round robin, sticky and error place records without a key', async () => {
   const send = async (unassigned) => {
-    const own = createProducer(install, 6)
+    const own = new Recording(6)
     const messages = Array.from({ length: 12 }, () => ({ value: 'v' }))
-    await install(own, 'java', { unassigned }).send({ topic, messages })
+    await setPartitioner(own, 'java', { unassigned }).send({ topic, messages })
     return own.partitions()
   }
   const turns = await send('round_robin')
@@ -120,9 +105,9 @@ testBoth('round robin, sticky and error place records without a key', async (ins
   await assert.rejects(send('error'), { code: 'unassigned' })
 })
 
-testBoth('records wait for the count in the order in which they were sent', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('records wait for the count in the order in which they were sent', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   const sends = []
   const kinds = [{ key: 'user-3' }, { key: 'user-3', partition: 5 }, { partition: 5 }, {}]
   for (let at = 0; at < 50; at += 1) {
@@ -146,9 +131,9 @@ testBoth('records wait for the count in the order in which they were sent', asyn
   assert.equal(own.asked, 1)
 })
 
-testBoth('a record that fails does not stop later ones, and other topics do not wait', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('a record that fails does not stop later ones, and other topics do not wait', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
   const refused = producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   const behind = producer.send({ topic, messages: [{ value: 'v', partition: 1 }] })
@@ -159,9 +144,9 @@ testBoth('a record that fails does not stop later ones, and other topics do not 
   assert.deepEqual(own.partitions(), [2, 1])
 })
 
-testBoth('with the count known the client has a record before send returns', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('with the count known the client has a record before send returns', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   const messages = [{ key: 'user-3', value: 'v' }]
   await producer.send({ topic, messages })
   const sends = [
@@ -172,15 +157,15 @@ testBoth('with the count known the client has a record before send returns', asy
   await Promise.all(sends)
 })
 
-testBoth('flush and similar methods wait until earlier records are passed on', async (install) => {
+test('flush and similar methods wait until earlier records are passed on', async () => {
   for (const name of ['flush', 'commit', 'abort', 'disconnect', 'sendOffsets', 'transaction']) {
-    const own = createProducer(install, 6)
+    const own = new Recording(6)
     const log = []
     own.implement(name, async (...given) => {
       log.push(own.sent.length)
       return given
     })
-    const producer = install(own, 'java')
+    const producer = setPartitioner(own, 'java')
     const sends = ['orders', 'refunds', 'orders', 'refunds', 'orders'].map((to) =>
       producer.send({ topic: to, messages: [{ key: 'user-3', value: 'v' }] }),
     )
@@ -191,10 +176,10 @@ testBoth('flush and similar methods wait until earlier records are passed on', a
     assert.deepEqual(log, [5, 6], `${name} is called at once when nothing waits`)
     await Promise.all([more, done])
 
-    const denied = createProducer(install, 6)
+    const denied = new Recording(6)
     denied.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
     denied.implement(name, async (...given) => given)
-    const other = install(denied, 'java')
+    const other = setPartitioner(denied, 'java')
     const refused = other.send({ topic: 'none', messages: [{ key: 'user-3', value: 'v' }] })
     refused.catch(() => {})
     assert.deepEqual(await other[name](), [])
@@ -202,32 +187,11 @@ testBoth('flush and similar methods wait until earlier records are passed on', a
   }
 })
 
-test('a message may be of a class, as far as the client reads its fields', async () => {
-  class Event {
-    get key() {
-      return 'user-3'
-    }
-    get value() {
-      return 'paid'
-    }
-    get headers() {
-      return { a: 'b' }
-    }
-    get partition() {
-      return 1
-    }
-  }
-  const own = new Recording(6)
-  await partitioned(own, 'java').send({ topic, messages: [new Event()] })
-  const [{ key, value, headers, partition }] = own.sent[0].messages
-  assert.deepEqual([key, value, headers, partition], ['user-3', 'paid', { a: 'b' }, 5])
-})
-
-testBoth('the count is asked for again after the interval, the old one serves meanwhile', async (install, t) => {
+test('the count is asked for again after the interval, the old one serves meanwhile', async (t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java', { refreshInterval: 1_000 })
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java', { refreshInterval: 1_000 })
   const send = () => producer.send({ topic, messages: [{ key: 'user-2', value: 'v' }] })
   await send()
   own.count = 8
@@ -251,9 +215,9 @@ testBoth('the count is asked for again after the interval, the old one serves me
   assert.equal(own.asked, 3)
 })
 
-testBoth('an unknown partition is reason to ask for the count again', async (install) => {
-  const own = createProducer(install, 8)
-  const producer = install(own, 'java')
+test('an unknown partition is reason to ask for the count again', async () => {
+  const own = new Recording(8)
+  const producer = setPartitioner(own, 'java')
   const send = () => producer.send({ topic, messages: [{ key: 'user-2', value: 'v' }] })
   await send()
   own.count = 6
@@ -265,9 +229,9 @@ testBoth('an unknown partition is reason to ask for the count again', async (ins
   assert.equal(own.partitions().at(-1), partition('user-2', 6))
 })
 
-testBoth('without a count the reason is the client’s own, and the next record asks again', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('without a count the reason is the client’s own, and the next record asks again', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   const send = () => producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
   await assert.rejects(send(), { code: 29 })
@@ -276,11 +240,11 @@ testBoth('without a count the reason is the client’s own, and the next record 
   assert.deepEqual(own.partitions(), [5])
 })
 
-testBoth('a topic that its first record creates is waited for, and so are brokers', async (install) => {
+test('a topic that its first record creates is waited for, and so are brokers', async () => {
   for (const code of [3, 5, -185, -195]) {
-    const own = createProducer(install, 6)
+    const own = new Recording(6)
     own.fails = Object.assign(new Error('not yet'), { code })
-    const sent = install(own, 'java').send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
+    const sent = setPartitioner(own, 'java').send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
     await until(() => own.answered > 0)
     own.fails = undefined
     await sent
@@ -288,11 +252,11 @@ testBoth('a topic that its first record creates is waited for, and so are broker
   }
 })
 
-testBoth('another error does not use up the time for which a topic is waited for', async (install, t) => {
+test('another error does not use up the time for which a topic is waited for', async (t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   const send = () => producer.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
   own.fails = Object.assign(new Error('Topic authorization failed'), { code: 29 })
   await assert.rejects(send(), { code: 29 })
@@ -305,9 +269,9 @@ testBoth('another error does not use up the time for which a topic is waited for
   assert.deepEqual(own.partitions(), [5])
 })
 
-testBoth('the client’s own errors are not changed', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('the client’s own errors are not changed', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   for (const given of [null, undefined, {}, { topic }]) {
     await assert.rejects(producer.send(given), { message: 'refused by the client' })
     await assert.rejects(producer.sendBatch(given), { message: 'refused by the client' })
@@ -317,9 +281,9 @@ testBoth('the client’s own errors are not changed', async (install) => {
   assert.deepEqual(await producer.sendBatch({ topicMessages: [] }), [])
 })
 
-testBoth('everything else is the producer’s own', async (install) => {
-  const own = createProducer(install, 6)
-  const producer = install(own, 'java')
+test('everything else is the producer’s own', async () => {
+  const own = new Recording(6)
+  const producer = setPartitioner(own, 'java')
   assert.ok(producer instanceof Recording)
   assert.equal(producer.constructor, Object.getPrototypeOf(own).constructor)
   assert.equal(producer.isActive(), false)
@@ -331,8 +295,8 @@ testBoth('everything else is the producer’s own', async (install) => {
   assert.deepEqual(own.partitions(), [5])
 })
 
-testBoth('invalid arguments are refused at once', (install) => {
-  const own = createProducer(install, 6)
+test('invalid arguments are refused at once', () => {
+  const own = new Recording(6)
   for (const [arguments_, code, message] of [
     [[own, 'jav'], 'unknown_partitioner', /^unknown partitioner "jav"/],
     [[own, 'java', { unassigned: 'random' }], 'unknown_unassigned', /got "random"$/],
@@ -361,7 +325,7 @@ testBoth('invalid arguments are refused at once', (install) => {
     [[], 'key_type', /got undefined$/],
   ]) {
     assert.throws(
-      () => install(...arguments_),
+      () => setPartitioner(...arguments_),
       (error) => {
         assert.equal(error.code, code)
         assert.match(error.message, message)
@@ -371,7 +335,7 @@ testBoth('invalid arguments are refused at once', (install) => {
   }
 })
 
-/** A producer as the client's is: with private fields, and keeping what it is given. */
+/** A producer that keeps each record as its native client gets it, with -1 as no partition. */
 class Recording {
   #active = false
   name = 'own'
@@ -380,17 +344,22 @@ class Recording {
   answered = 0
   fails
   rejects
+  #client = new ProducerDouble((topic, given, value, key, timestamp, opaque) => {
+    if (this.rejects) return this.rejects.code
+    this.sent.push({ topic, messages: [{ key, value, partition: given === -1 ? undefined : given }] })
+    opaque.resolve()
+  })
 
   constructor(count) {
     this.count = count
+    this.#client.globalConfig = { partitioner: 'fnv1a' }
+    this.#client.getMetadata = callbackify(async ({ topic }) => ({
+      topics: await this.dependentAdmin().fetchTopicMetadata({ topics: [topic] }),
+    }))
   }
 
   partitions() {
     return this.sent.flatMap(({ messages }) => messages.map(({ partition }) => partition))
-  }
-
-  implement(name, body) {
-    this[name] = body
   }
 
   isActive() {
@@ -400,14 +369,6 @@ class Recording {
   async transaction() {
     this.#active = true
     return this
-  }
-
-  async send(options) {
-    if (!options?.messages || 'acks' in options) throw new Error('refused by the client')
-    if (options.messages.length === 0) return []
-    if (this.rejects) throw this.rejects
-    this.sent.push(options)
-    return [{ topicName: options.topic }]
   }
 
   async sendBatch(options) {
@@ -427,28 +388,6 @@ class Recording {
         return [{ name, partitions: Array(count).fill({}) }]
       },
     }
-  }
-}
-
-/** `partitioned` gets a producer without an internal client, and `setPartitioner` needs one. */
-function createProducer(install, count) {
-  return install === partitioned ? new Recording(count) : new RecordingWithClient(count)
-}
-
-/** A producer that keeps each record as its native client gets it, with -1 as no partition. */
-class RecordingWithClient extends Recording {
-  #client = new ProducerDouble((topic, given, value, key, timestamp, opaque) => {
-    if (this.rejects) return this.rejects.code
-    this.sent.push({ topic, messages: [{ key, value, partition: given === -1 ? undefined : given }] })
-    opaque.resolve()
-  })
-
-  constructor(count) {
-    super(count)
-    this.#client.globalConfig = { partitioner: 'fnv1a' }
-    this.#client.getMetadata = callbackify(async ({ topic }) => ({
-      topics: await this.dependentAdmin().fetchTopicMetadata({ topics: [topic] }),
-    }))
   }
 
   _getInternalClient() {

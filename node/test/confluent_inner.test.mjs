@@ -1,4 +1,4 @@
-// Tests `setPartitioner` and `partitioned` of copartition/confluent, which take a producer of
+// Tests `setPartitioner` of copartition/confluent, which takes a producer of
 // @confluentinc/kafka-javascript. The producer here is `MockProducer`, at the end of this file.
 // Like the real one, it has serializers and an internal client.
 // tests/interop/broker/drop_ins/situations.py tests the real producer against a broker.
@@ -7,12 +7,11 @@ import assert from 'node:assert/strict'
 import { EventEmitter, once } from 'node:events'
 import { test } from 'node:test'
 import { promisify } from 'node:util'
-import dropIn, { partitioned } from 'copartition/confluent'
-import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { setPartitioner } from 'copartition/confluent'
+import { ProducerDouble } from './producer_double.mjs'
 import { installFakeClock } from './fake_clock.mjs'
 import { until } from './until.mjs'
 
-const testBoth = forBothFunctions(dropIn)
 const TRANSPORT_ERROR = Object.assign(new Error('Local: Broker transport failure'), { code: -195 })
 const AUTHORIZATION_ERROR = Object.assign(new Error('Broker: Topic authorization failed'), {
   code: 29,
@@ -32,56 +31,45 @@ function oneMessage(topic, overrides) {
   return { topic, messages: [{ key: 'user-3', value: null, ...overrides }] }
 }
 
-testBoth(
-  'the serialized key decides the partition, and only a wrapper leaves the producer as it was',
-  async (install) => {
-    const mock = new MockProducer()
-    mock.serialize = async ({ id }) => Buffer.from(`user-${id}`)
-    const messages = [1, 2, 3, 4, 5, 6].map((id) => ({ key: { id }, value: null }))
-    await install(mock, 'java').send({ topic: 'orders', messages })
-    await mock.send({ topic: 'orders', messages: [messages[0]] })
-    assert.deepEqual(mock.partitions(), [2, 2, 5, 1, 4, 5, install === partitioned ? -1 : 2])
-  },
-)
-
-test('a facade that hides a producer with serializers is rejected', () => {
-  const facade = { send() {}, sendBatch() {}, dependentAdmin: () => ({ clusterId() {} }) }
-  assert.throws(() => partitioned(facade, 'java'), { code: 'key_type', message: /serialized keys/ })
+test('the serialized key decides the partition', async () => {
+  const mock = new MockProducer()
+  mock.serialize = async ({ id }) => Buffer.from(`user-${id}`)
+  const messages = [1, 2, 3, 4, 5, 6].map((id) => ({ key: { id }, value: null }))
+  await setPartitioner(mock, 'java').send({ topic: 'orders', messages })
+  await mock.send({ topic: 'orders', messages: [messages[0]] })
+  assert.deepEqual(mock.partitions(), [2, 2, 5, 1, 4, 5, 2])
 })
 
-testBoth(
-  'librdkafka chooses the partition only if it is configured with the same partitioner',
-  async (install) => {
-    for (const [config, name, unassigned, expectedRequests] of [
-      [{ partitioner: 'murmur2_random' }, 'java', 'client', 0],
-      [{}, 'librdkafka', 'client', 0],
-      [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'client', 0],
-      [{ 'topic.partitioner': 'murmur2_random' }, 'librdkafka', 'client', 1],
-      [{ partitioner: 'murmur2_random', 'topic.partitioner': 'fnv1a' }, 'java', 'client', 1],
-      [{ partitioner: 'murmur2_random' }, 'java', 'sticky', 1],
-      [{ partitioner: 'murmur2_random' }, 'kafkajs@1', 'client', 1],
-    ]) {
-      const mock = new MockProducer(config)
-      await install(mock, name, { unassigned }).send(oneMessage('orders'))
-      const isLeftToClient = mock.partitions()[0] === -1
-      assert.equal(mock.metadataRequests, expectedRequests)
-      assert.equal(isLeftToClient, expectedRequests === 0)
-    }
-  },
-)
+test('librdkafka chooses the partition only if it is configured with the same partitioner', async () => {
+  for (const [config, name, unassigned, expectedRequests] of [
+    [{ partitioner: 'murmur2_random' }, 'java', 'client', 0],
+    [{}, 'librdkafka', 'client', 0],
+    [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'client', 0],
+    [{ 'topic.partitioner': 'murmur2_random' }, 'librdkafka', 'client', 1],
+    [{ partitioner: 'murmur2_random', 'topic.partitioner': 'fnv1a' }, 'java', 'client', 1],
+    [{ partitioner: 'murmur2_random' }, 'java', 'sticky', 1],
+    [{ partitioner: 'murmur2_random' }, 'kafkajs@1', 'client', 1],
+  ]) {
+    const mock = new MockProducer(config)
+    await setPartitioner(mock, name, { unassigned }).send(oneMessage('orders'))
+    const isLeftToClient = mock.partitions()[0] === -1
+    assert.equal(mock.metadataRequests, expectedRequests)
+    assert.equal(isLeftToClient, expectedRequests === 0)
+  }
+})
 
-testBoth('a rejected null key fails the whole send, and no record is produced', async (install) => {
+test('a rejected null key fails the whole send, and no record is produced', async () => {
   const mock = new MockProducer()
   const messages = [{ partition: 1, value: null }, { value: null }]
-  const producer = install(mock, 'java', { unassigned: 'error' })
+  const producer = setPartitioner(mock, 'java', { unassigned: 'error' })
   await assert.rejects(producer.send({ topic: 'orders', messages }), { code: 'unassigned' })
   assert.deepEqual(mock.partitions(), [])
 })
 
-testBoth('a transaction with a failed record can only be aborted', async (install) => {
+test('a transaction with a failed record can only be aborted', async () => {
   for (const serialize of [undefined, async (key) => key]) {
     const mock = Object.assign(new MockProducer(), { serialize })
-    const producer = await install(mock, 'java').transaction()
+    const producer = await setPartitioner(mock, 'java').transaction()
     const sends = Promise.allSettled([
       producer.send(oneMessage('orders')),
       producer.send(oneMessage('denied')),
@@ -96,64 +84,58 @@ testBoth('a transaction with a failed record can only be aborted', async (instal
   }
 })
 
-testBoth(
-  'an idle producer refreshes the partition count at its interval, until it disconnects',
-  async (install, t) => {
-    const clock = installFakeClock(t)
-    t.mock.method(performance, 'now', () => 0)
-    const mock = new MockProducer({ 'topic.metadata.refresh.interval.ms': 5 })
-    const producer = install(mock, 'java')
-    await producer.send(oneMessage('orders'))
-    const advanceOneInterval = () => {
-      clock.tick(5)
-      return new Promise(setImmediate)
-    }
-    mock.partitionCount = 12
-    await advanceOneInterval()
-    await advanceOneInterval()
-    assert.equal(mock.metadataRequests, 3)
-    await producer.send(oneMessage('orders'))
-    assert.deepEqual(mock.partitions(), [5, 11])
-    await producer.disconnect()
-    const requestsAtDisconnect = mock.metadataRequests
-    await advanceOneInterval()
-    await advanceOneInterval()
-    assert.equal(mock.metadataRequests, requestsAtDisconnect)
-  },
-)
+test('an idle producer refreshes the partition count at its interval, until it disconnects', async (t) => {
+  const clock = installFakeClock(t)
+  t.mock.method(performance, 'now', () => 0)
+  const mock = new MockProducer({ 'topic.metadata.refresh.interval.ms': 5 })
+  const producer = setPartitioner(mock, 'java')
+  await producer.send(oneMessage('orders'))
+  const advanceOneInterval = () => {
+    clock.tick(5)
+    return new Promise(setImmediate)
+  }
+  mock.partitionCount = 12
+  await advanceOneInterval()
+  await advanceOneInterval()
+  assert.equal(mock.metadataRequests, 3)
+  await producer.send(oneMessage('orders'))
+  assert.deepEqual(mock.partitions(), [5, 11])
+  await producer.disconnect()
+  const requestsAtDisconnect = mock.metadataRequests
+  await advanceOneInterval()
+  await advanceOneInterval()
+  assert.equal(mock.metadataRequests, requestsAtDisconnect)
+})
 
-testBoth(
-  'during an outage records are held as copies, in order, and flush times out',
-  async (install) => {
-    const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
-    const producer = install(mock, 'java')
-    const [key, value, header] = ['user-3', 'paid', 'web'].map((text) => Buffer.from(text))
-    const sends = [
-      producer.send(oneMessage('orders', { key, value, headers: [{ from: header }] })),
-      producer.send(oneMessage('orders', { partition: 1 })),
-      producer.send(oneMessage('refunds')),
-    ]
-    const sentAt = Date.now()
-    for (const reused of [key, value, header]) reused.fill(0)
-    await assert.rejects(producer.flush({ timeout: 10 }), { code: TIMED_OUT })
-    mock.metadataError = undefined
-    await Promise.all(sends)
-    const [first, second] = mock.records.filter(({ topic }) => topic === 'orders')
-    assert.equal([first.key, first.value, first.headers[0].from].join(), 'user-3,paid,web')
-    assert.deepEqual([first.partition, second.partition], [5, 1])
-    assert.ok(first.timestamp > 0 && first.timestamp <= sentAt)
-    assert.equal(mock.maxConcurrentRequests, 1)
-  },
-)
+test('during an outage records are held as copies, in order, and flush times out', async () => {
+  const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
+  const producer = setPartitioner(mock, 'java')
+  const [key, value, header] = ['user-3', 'paid', 'web'].map((text) => Buffer.from(text))
+  const sends = [
+    producer.send(oneMessage('orders', { key, value, headers: [{ from: header }] })),
+    producer.send(oneMessage('orders', { partition: 1 })),
+    producer.send(oneMessage('refunds')),
+  ]
+  const sentAt = Date.now()
+  for (const reused of [key, value, header]) reused.fill(0)
+  await assert.rejects(producer.flush({ timeout: 10 }), { code: TIMED_OUT })
+  mock.metadataError = undefined
+  await Promise.all(sends)
+  const [first, second] = mock.records.filter(({ topic }) => topic === 'orders')
+  assert.equal([first.key, first.value, first.headers[0].from].join(), 'user-3,paid,web')
+  assert.deepEqual([first.partition, second.partition], [5, 1])
+  assert.ok(first.timestamp > 0 && first.timestamp <= sentAt)
+  assert.equal(mock.maxConcurrentRequests, 1)
+})
 
-testBoth('held records obey the configured limits on count, size and time', async (install) => {
+test('held records obey the configured limits on count, size and time', async () => {
   const mock = new MockProducer({
     'queue.buffering.max.messages': 2,
     'queue.buffering.max.kbytes': 1,
     'message.timeout.ms': 20,
   })
   mock.metadataError = TRANSPORT_ERROR
-  const producer = install(mock, 'java')
+  const producer = setPartitioner(mock, 'java')
   const send = (size) => producer.send(oneMessage('orders', { value: Buffer.alloc(size) }))
   const codes = [600, 600, 1, 1].map((size) => send(size).catch(({ code }) => code))
   assert.deepEqual(await Promise.all(codes), [MSG_TIMED_OUT, QUEUE_FULL, MSG_TIMED_OUT, QUEUE_FULL])
@@ -162,7 +144,7 @@ testBoth('held records obey the configured limits on count, size and time', asyn
   assert.deepEqual(mock.partitions(), [5])
 })
 
-testBoth('limits are recognized in every spelling that librdkafka accepts', async (install) => {
+test('limits are recognized in every spelling that librdkafka accepts', async () => {
   for (const timeout of [
     { 'topic.message.timeout.ms': 20 },
     { 'topic.delivery.timeout.ms': '20 ms' },
@@ -171,7 +153,7 @@ testBoth('limits are recognized in every spelling that librdkafka accepts', asyn
     // '010' is octal, so 8 records fit into the queue.
     const mock = new MockProducer({ 'queue.buffering.max.messages': '010', ...timeout })
     mock.metadataError = TRANSPORT_ERROR
-    const producer = install(mock, 'java')
+    const producer = setPartitioner(mock, 'java')
     const codes = Array.from({ length: 9 }, () =>
       producer.send(oneMessage('orders')).catch(({ code }) => code),
     )
@@ -179,73 +161,62 @@ testBoth('limits are recognized in every spelling that librdkafka accepts', asyn
   }
 })
 
-testBoth(
-  'the admin client has its own connection, which closes when the producer disconnects',
-  async (install) => {
-    const config = { 'transactional.id': 'a', 'sasl.username': 'old', 'client.id': 'shop' }
-    const mock = new MockProducer(config)
-    const connected = []
-    const events = new EventEmitter()
-    class Admin {
-      constructor(settings) {
-        this.settings = settings
-      }
-      connect = async () => void connected.push(this.settings)
-      disconnect = async () => void events.emit('disconnect')
-      fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
+test('the admin client has its own connection, which closes when the producer disconnects', async () => {
+  const config = { 'transactional.id': 'a', 'sasl.username': 'old', 'client.id': 'shop' }
+  const mock = new MockProducer(config)
+  const connected = []
+  const events = new EventEmitter()
+  class Admin {
+    constructor(settings) {
+      this.settings = settings
     }
-    mock.dependentAdmin = () => new Admin()
-    const producer = install(mock, 'java')
-    producer.setSaslCredentials({ username: 'new', password: 'secret' })
-    await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
-    await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
-    const credentials = { 'sasl.username': 'new', 'sasl.password': 'secret' }
-    const silent = { log_level: 0, 'statistics.interval.ms': 0 }
-    assert.deepEqual(connected, [{ 'client.id': 'shop', ...credentials, ...silent }])
-    mock._getInternalClient().emit('disconnected')
-    // The wrapper's timer alone does not keep the process alive.
-    const keepAlive = setInterval(() => {}, 1_000)
-    await once(events, 'disconnect')
-    clearInterval(keepAlive)
-  },
-)
+    connect = async () => void connected.push(this.settings)
+    disconnect = async () => void events.emit('disconnect')
+    fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
+  }
+  mock.dependentAdmin = () => new Admin()
+  const producer = setPartitioner(mock, 'java')
+  producer.setSaslCredentials({ username: 'new', password: 'secret' })
+  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
+  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
+  const credentials = { 'sasl.username': 'new', 'sasl.password': 'secret' }
+  const silent = { log_level: 0, 'statistics.interval.ms': 0 }
+  assert.deepEqual(connected, [{ 'client.id': 'shop', ...credentials, ...silent }])
+  mock._getInternalClient().emit('disconnected')
+  // The drop-in's timer alone does not keep the process alive.
+  const keepAlive = setInterval(() => {}, 1_000)
+  await once(events, 'disconnect')
+  clearInterval(keepAlive)
+})
 
-testBoth(
-  'if only the admin client gets no response, the topic counts as missing',
-  async (install) => {
-    const mock = new MockProducer({ 'topic.metadata.propagation.max.ms': 0 })
-    class Admin {
-      async connect() {}
-      async disconnect() {}
-      fetchTopicMetadata = () => Promise.reject(TRANSPORT_ERROR)
+test('if only the admin client gets no response, the topic counts as missing', async () => {
+  const mock = new MockProducer({ 'topic.metadata.propagation.max.ms': 0 })
+  class Admin {
+    async connect() {}
+    async disconnect() {}
+    fetchTopicMetadata = () => Promise.reject(TRANSPORT_ERROR)
+  }
+  mock.dependentAdmin = () => new Admin()
+  await assert.rejects(setPartitioner(mock, 'java').send(oneMessage('denied')), {
+    code: UNKNOWN_TOPIC,
+    cause: TRANSPORT_ERROR,
+  })
+})
+
+test('an admin client that could not connect is not the last', async () => {
+  const mock = new MockProducer({ 'topic.metadata.propagation.max.ms': 0 })
+  const connectErrors = [TRANSPORT_ERROR]
+  class Admin {
+    async connect() {
+      if (connectErrors.length > 0) throw connectErrors.pop()
     }
-    mock.dependentAdmin = () => new Admin()
-    await assert.rejects(install(mock, 'java').send(oneMessage('denied')), {
-      code: UNKNOWN_TOPIC,
-      cause: TRANSPORT_ERROR,
-    })
-  },
-)
-
-testBoth('a dependent admin client does not connect during a flush', async (install, t) => {
-  const mock = new MockProducer()
-  const admin = {
-    connect: () => mock.calls.push('connect'),
-    fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
+    async disconnect() {}
+    fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
   }
-  mock.dependentAdmin = t.mock.fn(() => admin)
-  mock._getInternalClient().flush = async (timeout, done) => {
-    // A wrapper that did not wait for the flush would connect as soon as it has the admin client.
-    await until(() => mock.dependentAdmin.mock.callCount() > 0)
-    mock.calls.push('flushed')
-    done()
-  }
-  const producer = install(mock, 'java')
-  await Promise.all([
-    producer.flush(),
-    assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR),
-  ])
-  assert.deepEqual(mock.calls, ['flushed', 'connect'])
+  mock.dependentAdmin = () => new Admin()
+  const producer = setPartitioner(mock, 'java')
+  await assert.rejects(producer.send(oneMessage('denied')), { cause: TRANSPORT_ERROR })
+  await assert.rejects(producer.send(oneMessage('denied')), AUTHORIZATION_ERROR)
 })
 
 /** Returns a producer whose requests wait until the test calls one of the functions in `answers`. */
@@ -259,38 +230,35 @@ function createSlowProducer() {
   return mock
 }
 
-testBoth(
-  "the user's dependent admin client connects after the running request, before all else",
-  async (install, t) => {
-    for (const [hasSpy, error] of [[false], [true], [false, TRANSPORT_ERROR]]) {
-      const mock = createSlowProducer()
-      if (hasSpy) t.mock.method(mock, 'dependentAdmin')
-      const producer = install(mock, 'java')
-      const sends = ['orders', 'refunds'].map((topic) => producer.send(oneMessage(topic)))
-      const connected = producer.dependentAdmin().connect()
-      await new Promise(setImmediate)
-      assert.deepEqual(mock.calls, ['request orders'])
+test("the user's dependent admin client connects after the running request, before all else", async (t) => {
+  for (const [hasSpy, error] of [[false], [true], [false, TRANSPORT_ERROR]]) {
+    const mock = createSlowProducer()
+    if (hasSpy) t.mock.method(mock, 'dependentAdmin')
+    const producer = setPartitioner(mock, 'java')
+    const sends = ['orders', 'refunds'].map((topic) => producer.send(oneMessage(topic)))
+    const connected = producer.dependentAdmin().connect()
+    await new Promise(setImmediate)
+    assert.deepEqual(mock.calls, ['request orders'])
 
-      mock.answers.shift()(error)
-      await connected
-      await until(() => mock.answers.length > 0)
-      assert.deepEqual(mock.calls, ['request orders', 'connect', 'request refunds'])
-      if (hasSpy) assert.equal(mock.dependentAdmin.mock.callCount(), 1)
+    mock.answers.shift()(error)
+    await connected
+    await until(() => mock.answers.length > 0)
+    assert.deepEqual(mock.calls, ['request orders', 'connect', 'request refunds'])
+    if (hasSpy) assert.equal(mock.dependentAdmin.mock.callCount(), 1)
 
-      await until(() => {
-        mock.answers.shift()?.()
-        return mock.records.length === 2
-      })
-      await Promise.all(sends)
-      producer.dependentAdmin().connect()
-      assert.equal(mock.calls.at(-1), 'connect', 'without a request, nothing waits')
-    }
-  },
-)
+    await until(() => {
+      mock.answers.shift()?.()
+      return mock.records.length === 2
+    })
+    await Promise.all(sends)
+    producer.dependentAdmin().connect()
+    assert.equal(mock.calls.at(-1), 'connect', 'without a request, nothing waits')
+  }
+})
 
-/** Sends a record with a slow producer, and resolves to its drop-in while a refresh is running. */
-async function startRefresh(install, mock) {
-  const producer = install(mock, 'java', { refreshInterval: 1 })
+/** Sends a record with a slow producer, and resolves to it while a refresh is running. */
+async function startRefresh(mock) {
+  const producer = setPartitioner(mock, 'java', { refreshInterval: 1 })
   const sent = producer.send(oneMessage('orders'))
   await until(() => mock.answers.length > 0)
   mock.answers.shift()()
@@ -300,9 +268,9 @@ async function startRefresh(install, mock) {
   return producer
 }
 
-testBoth('a flush does not overtake a waiting admin client', async (install) => {
+test('a flush does not overtake a waiting admin client', async () => {
   const mock = createSlowProducer()
-  const producer = await startRefresh(install, mock)
+  const producer = await startRefresh(mock)
   const pending = [producer.dependentAdmin().connect(), producer.flush()]
   await new Promise(setImmediate)
   mock.answers.shift()()
@@ -341,34 +309,31 @@ for (const steps of [
   ['disconnect', 'connect', 'answer', 'endFlush'],
   ['disconnect', 'answer', 'endFlush', 'connect'],
 ]) {
-  testBoth(
-    `an admin client connects after the disconnect: ${steps.join(', ')}`,
-    async (install) => {
-      const mock = createSlowProducer()
-      const endPhase = slowDownDisconnect(mock)
-      const producer = await startRefresh(install, mock)
-      const pending = []
-      const actions = {
-        connect: () => pending.push(producer.dependentAdmin().connect()),
-        disconnect: () => pending.push(producer.disconnect()),
-        answer: () => mock.answers.shift()(),
-        endFlush: endPhase,
-      }
-      for (const step of steps) {
-        await actions[step]()
-        await new Promise(setImmediate)
-      }
+  test(`an admin client connects after the disconnect: ${steps.join(', ')}`, async () => {
+    const mock = createSlowProducer()
+    const endPhase = slowDownDisconnect(mock)
+    const producer = await startRefresh(mock)
+    const pending = []
+    const actions = {
+      connect: () => pending.push(producer.dependentAdmin().connect()),
+      disconnect: () => pending.push(producer.disconnect()),
+      answer: () => mock.answers.shift()(),
+      endFlush: endPhase,
+    }
+    for (const step of steps) {
+      await actions[step]()
+      await new Promise(setImmediate)
+    }
 
-      await endPhase()
-      await Promise.all(pending)
-      assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
-    },
-  )
+    await endPhase()
+    await Promise.all(pending)
+    assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
+  })
 }
 
-testBoth('a disconnect does not overtake a waiting admin client', async (install) => {
+test('a disconnect does not overtake a waiting admin client', async () => {
   const mock = createSlowProducer()
-  const producer = await startRefresh(install, mock)
+  const producer = await startRefresh(mock)
   const pending = [producer.dependentAdmin().connect(), producer.commit(), producer.disconnect()]
   await new Promise(setImmediate)
   mock.answers.shift()()
@@ -377,7 +342,7 @@ testBoth('a disconnect does not overtake a waiting admin client', async (install
   assert.deepEqual(calls, ['connect', 'commit', 'disconnect'])
 })
 
-testBoth("a decorator of disconnect can await an admin client's connect", async (install) => {
+test("a decorator of disconnect can await an admin client's connect", async () => {
   const mock = createSlowProducer()
   const disconnect = mock.disconnect
   mock.disconnect = async () => {
@@ -385,7 +350,7 @@ testBoth("a decorator of disconnect can await an admin client's connect", async 
     await producer.dependentAdmin().connect()
     await disconnect()
   }
-  const producer = await startRefresh(install, mock)
+  const producer = await startRefresh(mock)
   const disconnected = producer.disconnect()
   for (let turn = 0; turn < 2; turn += 1) await new Promise(setImmediate)
   mock.answers.shift()()
@@ -394,80 +359,47 @@ testBoth("a decorator of disconnect can await an admin client's connect", async 
   assert.deepEqual(calls, ['connect', 'disconnect'])
 })
 
-test('an admin client also waits for a disconnect that bypasses the wrapper', async () => {
+test('an admin client does not block a disconnect that awaits a serializer', async () => {
   const mock = createSlowProducer()
+  mock.serialize = async (key) => key
   const endPhase = slowDownDisconnect(mock)
-  const producer = await startRefresh(partitioned, mock)
-  const pending = [producer.dependentAdmin().connect(), mock.disconnect()]
-  await endPhase()
-  mock.answers.shift()(new Error('Client is disconnected'))
+  const producer = await startRefresh(mock)
+  const disconnected = producer.disconnect()
   await new Promise(setImmediate)
+  const connected = producer.dependentAdmin().connect()
+  mock.answers.shift()()
   await endPhase()
-  await Promise.all(pending)
+  await endPhase()
+  await Promise.all([disconnected, connected])
   assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
 })
 
-testBoth(
-  'an admin client does not block a disconnect that awaits a serializer',
-  async (install) => {
-    const mock = createSlowProducer()
-    mock.serialize = async (key) => key
-    const endPhase = slowDownDisconnect(mock)
-    const producer = await startRefresh(install, mock)
-    const disconnected = producer.disconnect()
-    await new Promise(setImmediate)
-    const connected = producer.dependentAdmin().connect()
-    mock.answers.shift()()
-    await endPhase()
-    await endPhase()
-    await Promise.all([disconnected, connected])
-    assert.deepEqual(mock.calls, ['flush', 'disconnected', 'connect'])
-  },
-)
-
-test('an admin client waits for the requests of every wrapper, and no new one starts', async () => {
+test('the calls after an unawaited connect of an admin client keep their order', async () => {
   const mock = createSlowProducer()
-  const [first, second] = [partitioned(mock, 'java'), partitioned(mock, 'java')]
-  const sends = ['a', 'b'].map((topic) => first.send(oneMessage(topic)))
-  sends.push(second.send(oneMessage('c')))
-  const connected = first.dependentAdmin().connect()
-  for (let index = 0; index < 3; index += 1) {
-    mock.answers.shift()()
-    await new Promise(setImmediate)
+  class Admin {
+    connect = async () => void mock.calls.push('connect')
+    listTopics = async () => void mock.calls.push('listTopics')
+    async disconnect() {
+      mock.calls.push('disconnect')
+    }
+    logger = () => 'logger'
   }
-  await Promise.all([connected, ...sends])
-  assert.deepEqual(mock.calls, ['request a', 'request c', 'connect', 'request b'])
+  mock.dependentAdmin = () => new Admin()
+  const producer = setPartitioner(mock, 'java')
+  const sent = producer.send(oneMessage('orders'))
+  const admin = producer.dependentAdmin()
+  const pending = [admin.connect(), admin.listTopics(), admin.disconnect()]
+  assert.equal(admin.logger(), 'logger')
+  mock.answers.shift()()
+  await Promise.all([sent, ...pending])
+  assert.deepEqual(mock.calls, ['request orders', 'connect', 'listTopics', 'disconnect'])
 })
 
-testBoth(
-  'the calls after an unawaited connect of an admin client keep their order',
-  async (install) => {
-    const mock = createSlowProducer()
-    class Admin {
-      connect = async () => void mock.calls.push('connect')
-      listTopics = async () => void mock.calls.push('listTopics')
-      async disconnect() {
-        mock.calls.push('disconnect')
-      }
-      logger = () => 'logger'
-    }
-    mock.dependentAdmin = () => new Admin()
-    const producer = install(mock, 'java')
-    const sent = producer.send(oneMessage('orders'))
-    const admin = producer.dependentAdmin()
-    const pending = [admin.connect(), admin.listTopics(), admin.disconnect()]
-    assert.equal(admin.logger(), 'logger')
-    mock.answers.shift()()
-    await Promise.all([sent, ...pending])
-    assert.deepEqual(mock.calls, ['request orders', 'connect', 'listTopics', 'disconnect'])
-  },
-)
-
-testBoth("a test double's admin client keeps its spy, and its error", async (install, t) => {
+test("a test double's admin client keeps its spy, and its error", async (t) => {
   const mock = createSlowProducer()
   const admin = { connect: t.mock.fn(() => Promise.reject(TRANSPORT_ERROR)) }
   mock.dependentAdmin = () => admin
-  const producer = install(mock, 'java')
+  const producer = setPartitioner(mock, 'java')
   const sent = producer.send(oneMessage('orders'))
   const failed = assert.rejects(producer.dependentAdmin().connect(), TRANSPORT_ERROR)
   mock.answers.shift()()
@@ -475,7 +407,7 @@ testBoth("a test double's admin client keeps its spy, and its error", async (ins
   assert.equal(admin.connect.mock.callCount(), 1)
 })
 
-testBoth("an admin client's spy stays readable if it is not an own property", (install, t) => {
+test("an admin client's spy stays readable if it is not an own property", (t) => {
   class Admin {
     async connect() {}
   }
@@ -494,27 +426,27 @@ testBoth("an admin client's spy stays readable if it is not an own property", (i
   for (const admin of [new Admin(), onDemand, neverStored, new Facade()]) {
     const mock = new MockProducer()
     mock.dependentAdmin = () => admin
-    install(mock, 'java').dependentAdmin().connect()
+    setPartitioner(mock, 'java').dependentAdmin().connect()
     assert.equal(admin.connect.mock.callCount(), 1)
   }
 })
 
-testBoth("a spy on the internal client's disconnect stays readable", async (install, t) => {
+test("a spy on the internal client's disconnect stays readable", async (t) => {
   const mock = new MockProducer()
-  const producer = install(mock, 'java')
+  const producer = setPartitioner(mock, 'java')
   t.mock.method(mock._getInternalClient(), 'disconnect')
   await producer.send(oneMessage('orders'))
   await producer.disconnect()
   assert.equal(mock._getInternalClient().disconnect.mock.callCount(), 1)
 })
 
-testBoth("a tracer can still patch an admin client's class", (install, t) => {
+test("a tracer can still patch an admin client's class", (t) => {
   class Admin {
     async connect() {}
   }
   const mock = new MockProducer()
   mock.dependentAdmin = () => new Admin()
-  const admin = install(mock, 'java').dependentAdmin()
+  const admin = setPartitioner(mock, 'java').dependentAdmin()
   const traced = t.mock.method(Admin.prototype, 'connect')
   admin.connect()
   assert.equal(traced.mock.callCount(), 1)
@@ -532,7 +464,7 @@ test('the first records use the counts from connect, until librdkafka would drop
   ]
   for (const [config, lifetime] of lifetimes) {
     now = 0
-    const mock = dropIn.setPartitioner(new MockProducer(config), 'java')
+    const mock = setPartitioner(new MockProducer(config), 'java')
     const topics = ['early', 'late'].map((name) => ({ name, partitions: { length: 6 } }))
     mock._getInternalClient().emit('ready', {}, { topics })
     // All topics grow after `connect`.
@@ -553,7 +485,7 @@ test('the first records use the counts from connect, until librdkafka would drop
 
 test('the counts from connect are not used beside a dependent admin client', async () => {
   for (const isCreatedFirst of [true, false]) {
-    const mock = dropIn.setPartitioner(new MockProducer(), 'java')
+    const mock = setPartitioner(new MockProducer(), 'java')
     if (isCreatedFirst) mock.dependentAdmin()
     const topics = [{ name: 'orders', partitions: { length: 6 } }]
     mock._getInternalClient().emit('ready', {}, { topics })
@@ -565,11 +497,11 @@ test('the counts from connect are not used beside a dependent admin client', asy
   }
 })
 
-testBoth('abort and disconnect fail the records that are still held', async (install, t) => {
+test('abort and disconnect fail the records that are still held', async (t) => {
   const clock = installFakeClock(t)
   for (const name of ['abort', 'disconnect']) {
     const mock = Object.assign(new MockProducer(), { metadataError: TRANSPORT_ERROR })
-    const producer = await install(mock, 'java').transaction()
+    const producer = await setPartitioner(mock, 'java').transaction()
     const pending = [
       assert.rejects(producer.send(oneMessage('orders')), { code: PURGE_QUEUE }),
       producer[name](),
@@ -647,10 +579,13 @@ class MockProducer {
   partitions = () => this.records.map(({ partition }) => partition)
 
   dependentAdmin() {
-    return {
-      connect: () => void this.adminCalls.push('connect'),
-      fetchTopicMetadata: () => Promise.reject(AUTHORIZATION_ERROR),
+    const { adminCalls } = this
+    class Admin {
+      connect = () => void adminCalls.push('connect')
+      async disconnect() {}
+      fetchTopicMetadata = () => Promise.reject(AUTHORIZATION_ERROR)
     }
+    return new Admin()
   }
 
   async transaction() {

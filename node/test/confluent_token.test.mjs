@@ -4,11 +4,11 @@
 // tests/interop/broker/drop_ins/situations.py tests the real clients against a broker.
 
 import assert from 'node:assert/strict'
-import dropIn from 'copartition/confluent'
-import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { test } from 'node:test'
+import { setPartitioner } from 'copartition/confluent'
+import { ProducerDouble } from './producer_double.mjs'
 import { installFakeClock } from './fake_clock.mjs'
 
-const testBoth = forBothFunctions(dropIn)
 const AUTHORIZATION_ERROR = Object.assign(new Error('Broker: Topic authorization failed'), {
   code: 29,
 })
@@ -25,49 +25,38 @@ const makeToken = (lifetime = 100_000) => ({
 const sleep = (seconds) => new Promise((resolve) => void setTimeout(resolve, seconds * 1000))
 const nextTurn = () => new Promise(setImmediate)
 
-testBoth(
-  "the admin client uses the producer's tokens, and none of its callbacks",
-  async (install, t) => {
-    const provider = t.mock.fn()
-    const { getProducer, nativeClient, admins, sendToDeniedTopic } = setUpMocks(
-      install,
-      t,
-      provider,
-      {
-        stats_cb() {},
-      },
-    )
-    await getProducer().connect()
-    assert.equal(await sendToDeniedTopic(120), AUTHORIZATION_ERROR)
-    // The first token has expired, and the producer gets the next one late.
-    void sleep(5).then(() => nativeClient.setOAuthBearerToken('u', 900_000, 'app', null))
-    assert.equal(await sendToDeniedTopic(10), AUTHORIZATION_ERROR)
-    assert.deepEqual(admins[0].tokenResults, [makeToken()])
-    assert.deepEqual(admins[1].tokenResults, [
-      { ...makeToken(900_000), tokenValue: 'u', extensions: new Map() },
-    ])
-    assert.equal(admins[0].config.stats_cb, undefined)
-    assert.equal(provider.mock.callCount(), 0)
-  },
-)
+test("the admin client uses the producer's tokens, and none of its callbacks", async (t) => {
+  const provider = t.mock.fn()
+  const { getProducer, nativeClient, admins, sendToDeniedTopic } = setUpMocks(t, provider, {
+    stats_cb() {},
+  })
+  await getProducer().connect()
+  assert.equal(await sendToDeniedTopic(120), AUTHORIZATION_ERROR)
+  // The first token has expired, and the producer gets the next one late.
+  void sleep(5).then(() => nativeClient.setOAuthBearerToken('u', 900_000, 'app', null))
+  assert.equal(await sendToDeniedTopic(10), AUTHORIZATION_ERROR)
+  assert.deepEqual(admins[0].tokenResults, [makeToken()])
+  assert.deepEqual(admins[1].tokenResults, [
+    { ...makeToken(900_000), tokenValue: 'u', extensions: new Map() },
+  ])
+  assert.equal(admins[0].config.stats_cb, undefined)
+  assert.equal(provider.mock.callCount(), 0)
+})
 
 for (const [style, slowProvider] of Object.entries({
   promise: () => sleep(20).then(makeToken),
   callback: (_, done) => void sleep(20).then(() => done(null, makeToken())),
 })) {
-  testBoth(
-    `a slow provider is called once, and a denied topic is reported as denied: ${style}`,
-    async (install, t) => {
-      const provider = t.mock.fn(slowProvider)
-      const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, provider)
-      await mockProducer.connect()
-      assert.deepEqual(
-        [await sendToDeniedTopic(40), await sendToDeniedTopic(5)],
-        [AUTHORIZATION_ERROR, AUTHORIZATION_ERROR],
-      )
-      assert.deepEqual([admins.length, provider.mock.callCount()], [2, 1])
-    },
-  )
+  test(`a slow provider is called once, and a denied topic is reported as denied: ${style}`, async (t) => {
+    const provider = t.mock.fn(slowProvider)
+    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t, provider)
+    await mockProducer.connect()
+    assert.deepEqual(
+      [await sendToDeniedTopic(40), await sendToDeniedTopic(5)],
+      [AUTHORIZATION_ERROR, AUTHORIZATION_ERROR],
+    )
+    assert.deepEqual([admins.length, provider.mock.callCount()], [2, 1])
+  })
 }
 
 // `expectedErrors` is the number of errors that reach the admin client's token callback.
@@ -88,8 +77,8 @@ for (const [behavior, provider, expectedErrors] of [
   ['resolves without a token', async () => {}, 1],
   ['throws', () => assert.fail(PROVIDER_ERROR), 1],
 ]) {
-  testBoth(`only the send fails if the provider ${behavior}`, async (install, t) => {
-    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, provider)
+  test(`only the send fails if the provider ${behavior}`, async (t) => {
+    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t, provider)
     await mockProducer.connect()
     const { code, message } = await sendToDeniedTopic(70)
     assert.match(message, /missing or denied/)
@@ -99,43 +88,37 @@ for (const [behavior, provider, expectedErrors] of [
   })
 }
 
-testBoth(
-  "with librdkafka's built-in OIDC authentication, the admin client closes only with the producer",
-  async (install, t) => {
-    const { clock, mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t, undefined, {
-      'sasl.oauthbearer.method': 'OIDC',
-    })
-    await mockProducer.connect()
-    await sendToDeniedTopic(70)
-    assert.equal(admins[0].isClosed, false)
-    mockProducer._getInternalClient().emit('disconnected')
-    clock.tick(1)
-    assert.equal(admins[0].isClosed, true)
-  },
-)
+test("with librdkafka's built-in OIDC authentication, the admin client closes only with the producer", async (t) => {
+  const { clock, mockProducer, admins, sendToDeniedTopic } = setUpMocks(t, undefined, {
+    'sasl.oauthbearer.method': 'OIDC',
+  })
+  await mockProducer.connect()
+  await sendToDeniedTopic(70)
+  assert.equal(admins[0].isClosed, false)
+  mockProducer._getInternalClient().emit('disconnected')
+  clock.tick(1)
+  assert.equal(admins[0].isClosed, true)
+})
 
-testBoth(
-  'no admin client connects if the producer has closed during its metadata request',
-  async (install, t) => {
-    const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(install, t)
-    await mockProducer.connect()
-    mockProducer._getInternalClient().isConnected = () => false
-    assert.equal((await sendToDeniedTopic(1)).message, 'Client is disconnected')
-    assert.deepEqual(admins, [])
-  },
-)
+test('no admin client connects if the producer has closed during its metadata request', async (t) => {
+  const { mockProducer, admins, sendToDeniedTopic } = setUpMocks(t)
+  await mockProducer.connect()
+  mockProducer._getInternalClient().isConnected = () => false
+  assert.equal((await sendToDeniedTopic(1)).message, 'Client is disconnected')
+  assert.deepEqual(admins, [])
+})
 
 /**
  * Mocks the clock, a producer and its admin client. Returns:
  *
  * - `clock`, the fake clock,
- * - `mockProducer`, and `getProducer()`, which calls `install` on it the first time,
+ * - `mockProducer`, and `getProducer()`, which calls `setPartitioner` on it the first time,
  * - `nativeClient`, the producer's librdkafka handle, which receives the producer's tokens,
  * - `admins`, the admin clients that have connected so far, and
  * - `sendToDeniedTopic(seconds)`, which sends a record to a topic that the producer is not
  *   authorized to see, advances the clock by `seconds`, and returns the error of the send.
  */
-function setUpMocks(install, t, provider, settings) {
+function setUpMocks(t, provider, settings) {
   const clock = installFakeClock(t, ['Date'])
   t.mock.method(performance, 'now', () => Date.now())
   const admins = []
@@ -188,7 +171,7 @@ function setUpMocks(install, t, provider, settings) {
       ),
   }
   let producer
-  const getProducer = () => (producer ??= install(mockProducer, 'java'))
+  const getProducer = () => (producer ??= setPartitioner(mockProducer, 'java'))
 
   async function sendToDeniedTopic(seconds) {
     let sendError

@@ -1,4 +1,4 @@
-// Compares producers after `setPartitioner` or `partitioned` with plain ones. Both get the same
+// Compares producers after `setPartitioner` with plain ones. Both get the same
 // unusual settings, partition arguments and sequences of calls, and must behave alike.
 //
 // The tests use the real node-rdkafka and @confluentinc/kafka-javascript, and librdkafka's mock
@@ -12,10 +12,9 @@ import { pathToFileURL } from 'node:url'
 import { inspect } from 'node:util'
 import confluentDropIn from 'copartition/confluent'
 import rdkafkaDropIn from 'copartition/node-rdkafka'
-import { FUNCTION_NAMES } from './both_functions.mjs'
 import { vectors } from './checkout.mjs'
 import { releases } from './real_clients.mjs'
-import { testKafkaJSPrograms, testProducerPrograms } from './wrapper_programs.mjs'
+import { testKafkaJSPrograms, testProducerPrograms } from './decorator_programs.mjs'
 
 const mockCluster = pathToFileURL(join(vectors, '../oracle/node/mock_cluster.mjs'))
 const { startMockCluster } = await import(mockCluster)
@@ -39,8 +38,8 @@ const SPELLINGS = [
 const LIBRDKAFKA_NAMES = { java: 'murmur2_random', librdkafka: 'consistent_random' }
 
 const UNKNOWN_TOPIC = 3
-// Passed in place of a partitioner's name, this leaves the producer unwrapped.
-const UNWRAPPED = ''
+// Passed in place of a partitioner's name, this leaves the producer as it is.
+const PLAIN = ''
 
 // Producers stay referenced, because node-rdkafka can abort the process when the garbage collector
 // frees a disconnected one.
@@ -50,11 +49,8 @@ const retainedProducers = []
 setTimeout(() => process.kill(process.pid, 'SIGKILL'), 600_000).unref()
 
 const CLIENTS = ['node-rdkafka', '@confluentinc/kafka-javascript']
-const COMBINATIONS = CLIENTS.flatMap((client) => FUNCTION_NAMES.map((name) => [client, name]))
 
-for (const [client, functionName] of COMBINATIONS) {
-  const install = rdkafkaDropIn[functionName]
-  const installKafkaJS = confluentDropIn[functionName]
+for (const client of CLIENTS) {
   const [[, require]] = releases(client)
   const rdkafka = require(client)
   const directory = dirname(require.resolve(`${client}/package.json`))
@@ -62,7 +58,7 @@ for (const [client, functionName] of COMBINATIONS) {
   const baseConfig = { 'bootstrap.servers': cluster, log_level: 0, 'linger.ms': 0 }
 
   /**
-   * Sends each `[partition, key]` with a `Producer` that is wrapped with the partitioner `name`,
+   * Sends each `[partition, key]` with a `Producer` that has the partitioner `name`,
    * and returns the partition or the error code of each record.
    */
   async function sendWithProducer(name, globalConfig, topicConfig, records) {
@@ -71,7 +67,7 @@ for (const [client, functionName] of COMBINATIONS) {
       topicConfig,
     )
     retainedProducers.push(plainProducer)
-    const producer = name ? install(plainProducer, name) : plainProducer
+    const producer = name ? rdkafkaDropIn.setPartitioner(plainProducer, name) : plainProducer
     producer.setPollInterval(1)
     producer.connect()
     await once(producer, 'ready')
@@ -90,7 +86,7 @@ for (const [client, functionName] of COMBINATIONS) {
       ...globalConfig,
       ...topicConfig,
     })
-    const producer = name ? installKafkaJS(plainProducer, name) : plainProducer
+    const producer = name ? confluentDropIn.setPartitioner(plainProducer, name) : plainProducer
     await producer.connect()
     const outcomes = await collectOutcomes(records, async (partition, key) => {
       const [sent] = await producer.send({ topic, messages: [{ partition, key, value }] })
@@ -100,7 +96,7 @@ for (const [client, functionName] of COMBINATIONS) {
     return outcomes
   }
 
-  testProducerPrograms(client, functionName, rdkafka.Producer, async (t, Producer, config) => {
+  testProducerPrograms(client, rdkafka.Producer, async (t, Producer, config) => {
     const producer = new Producer({ ...baseConfig, dr_cb: true }, config)
     retainedProducers.push(producer)
     producer.setPollInterval(1)
@@ -110,7 +106,7 @@ for (const [client, functionName] of COMBINATIONS) {
   })
 
   if (rdkafka.KafkaJS) {
-    testKafkaJSPrograms(client, functionName, async (t, config) => {
+    testKafkaJSPrograms(client, async (t, config) => {
       const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer(config)
       await producer.connect()
       t.after(() => producer.disconnect())
@@ -121,20 +117,20 @@ for (const [client, functionName] of COMBINATIONS) {
   for (const sendAll of rdkafka.KafkaJS
     ? [sendWithProducer, sendWithKafkaJS]
     : [sendWithProducer]) {
-    test(`${functionName}: ${client} ${sendAll.name}: each partition argument has the same effect as unwrapped`, async () => {
+    test(`${client} ${sendAll.name}: each partition argument has the same effect as in the plain client`, async () => {
       const records = PARTITION_ARGUMENTS.map((partition) => [partition, 'user-3'])
       for (const globalConfig of [{}, { partition: 4 }]) {
         assert.deepEqual(
           await sendAll('java', globalConfig, {}, records),
-          await sendAll(UNWRAPPED, globalConfig, JAVA_CONFIG, records),
+          await sendAll(PLAIN, globalConfig, JAVA_CONFIG, records),
         )
       }
     })
 
-    test(`${functionName}: ${client} ${sendAll.name}: the wrapper's partitioner wins over each spelling of the setting`, async () => {
+    test(`${client} ${sendAll.name}: our partitioner wins over each spelling of the setting`, async () => {
       const records = KEYS.map((key) => [null, key])
       for (const [name, partitioner] of Object.entries(LIBRDKAFKA_NAMES)) {
-        const expected = await sendAll(UNWRAPPED, {}, { partitioner }, records)
+        const expected = await sendAll(PLAIN, {}, { partitioner }, records)
         for (const spelling of SPELLINGS) {
           assert.deepEqual(await sendAll(name, {}, spelling, records), expected, inspect(spelling))
           assert.deepEqual(
@@ -147,62 +143,60 @@ for (const [client, functionName] of COMBINATIONS) {
     })
   }
 
-  if (functionName === 'setPartitioner') {
-    const records = KEYS.map((key) => [null, key])
-    const likeJava = () => sendWithProducer(UNWRAPPED, {}, JAVA_CONFIG, records)
+  const keyedRecords = KEYS.map((key) => [null, key])
+  const likeJava = () => sendWithProducer(PLAIN, {}, JAVA_CONFIG, keyedRecords)
 
-    test(`${client}: setPartitioner works on a write stream, also after a reconnect`, async () => {
-      const config = { ...baseConfig, dr_cb: true }
-      const stream = rdkafka.Producer.createWriteStream(config, {}, { objectMode: true })
-      const producer = install(stream.producer, { topics: { [topic]: 'java' } })
-      retainedProducers.push(producer)
-      await once(producer, 'ready')
-      await producer.fetchPartitionCount(topic)
-      for (const isReconnect of [false, true]) {
-        if (isReconnect) await once(producer.connect(), 'ready')
-        producer.setPollInterval(1)
-        const outcomes = await collectOutcomes(records, async (partition, key) => {
-          stream.write({ topic, key, value })
-          return (await once(producer, 'delivery-report').then(unwrapReport)).partition
-        })
-        await disconnect(producer)
-        assert.deepEqual(outcomes, await likeJava())
-      }
-    })
-
-    for (const turns of rdkafka.KafkaJS ? [0, 1, 2] : []) {
-      test(`setPartitioner works ${turns} turns into connect, with a send bound earlier`, async () => {
-        const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer()
-        const send = producer.send.bind(producer)
-        const connected = producer.connect()
-        for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate)
-        installKafkaJS(producer, 'java')
-        await connected
-        const outcomes = await collectOutcomes(records, async (partition, key) => {
-          const [sent] = await send({ topic, messages: [{ key, value }] })
-          return sent.partition
-        })
-        await producer.disconnect()
-        assert.deepEqual(outcomes, await likeJava())
+  test(`${client}: setPartitioner works on a write stream, also after a reconnect`, async () => {
+    const config = { ...baseConfig, dr_cb: true }
+    const stream = rdkafka.Producer.createWriteStream(config, {}, { objectMode: true })
+    const producer = rdkafkaDropIn.setPartitioner(stream.producer, { topics: { [topic]: 'java' } })
+    retainedProducers.push(producer)
+    await once(producer, 'ready')
+    await producer.fetchPartitionCount(topic)
+    for (const isReconnect of [false, true]) {
+      if (isReconnect) await once(producer.connect(), 'ready')
+      producer.setPollInterval(1)
+      const outcomes = await collectOutcomes(keyedRecords, async (partition, key) => {
+        stream.write({ topic, key, value })
+        return (await once(producer, 'delivery-report').then(unwrapReport)).partition
       })
+      await disconnect(producer)
+      assert.deepEqual(outcomes, await likeJava())
     }
+  })
+
+  for (const turns of rdkafka.KafkaJS ? [0, 1, 2] : []) {
+    test(`setPartitioner works ${turns} turns into connect, with a send bound earlier`, async () => {
+      const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer()
+      const send = producer.send.bind(producer)
+      const connected = producer.connect()
+      for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate)
+      confluentDropIn.setPartitioner(producer, 'java')
+      await connected
+      const outcomes = await collectOutcomes(keyedRecords, async (partition, key) => {
+        const [sent] = await send({ topic, messages: [{ key, value }] })
+        return sent.partition
+      })
+      await producer.disconnect()
+      assert.deepEqual(outcomes, await likeJava())
+    })
   }
 
-  for (const wrapTime of rdkafka.KafkaJS ? ['never', 'before', 'during the flush'] : []) {
-    test(`${functionName}: a first record to a missing topic does not hang in a flush; wrapped: ${wrapTime}`, async () => {
+  for (const installTime of rdkafka.KafkaJS ? ['never', 'before', 'during the flush'] : []) {
+    test(`a first record to a missing topic does not hang in a flush; installed: ${installTime}`, async () => {
       const plainProducer = new rdkafka.KafkaJS.Kafka(baseConfig).producer({
         'allow.auto.create.topics': false,
         'topic.metadata.propagation.max.ms': 1_000,
       })
-      const wrap = () => installKafkaJS(plainProducer, 'sarama:hash')
-      let producer = wrapTime === 'before' ? wrap() : plainProducer
+      const install = () => confluentDropIn.setPartitioner(plainProducer, 'sarama:hash')
+      let producer = installTime === 'before' ? install() : plainProducer
       await producer.connect()
       const send = (targetTopic, partition) =>
         producer.send({ topic: targetTopic, messages: [{ key: 'a', value, partition }] })
       // This record stays in librdkafka's queue, so the flush holds the lock for a second.
       const waiting = assert.rejects(send('missing-a', 0), { code: UNKNOWN_TOPIC })
       const flushed = producer.flush({ timeout: 60_000 })
-      if (wrapTime === 'during the flush') producer = wrap()
+      if (installTime === 'during the flush') producer = install()
       await Promise.all([
         assert.rejects(send('missing-b'), { code: UNKNOWN_TOPIC }),
         waiting,
@@ -214,7 +208,7 @@ for (const [client, functionName] of COMBINATIONS) {
   }
 
   for (const hasSpy of rdkafka.KafkaJS ? [false, true] : []) {
-    test(`${functionName}: a dependent admin client connects during a refresh; spy: ${hasSpy}`, async (t) => {
+    test(`a dependent admin client connects during a refresh; spy: ${hasSpy}`, async (t) => {
       // With a slow broker and this interval, one of the refreshes is nearly always running.
       const plainProducer = new rdkafka.KafkaJS.Kafka().producer({
         'test.mock.num.brokers': 1,
@@ -222,7 +216,7 @@ for (const [client, functionName] of COMBINATIONS) {
         log_level: 0,
       })
       if (hasSpy) t.mock.method(plainProducer, 'dependentAdmin')
-      const producer = installKafkaJS(plainProducer, 'java', { refreshInterval: 1 })
+      const producer = confluentDropIn.setPartitioner(plainProducer, 'java', { refreshInterval: 1 })
       await producer.connect()
       for (const name of ['a', 'b', 'c']) {
         await producer.send({ topic: name, messages: [{ key: 'user-3', value }] })
@@ -237,7 +231,7 @@ for (const [client, functionName] of COMBINATIONS) {
   }
 
   if (rdkafka.KafkaJS) {
-    test(`${functionName}: an admin client that meets a refresh and a disconnect fails like a later one`, async () => {
+    test(`an admin client that meets a refresh and a disconnect fails like a later one`, async () => {
       const config = { 'test.mock.num.brokers': 1, 'test.mock.broker.rtt': 200, log_level: 0 }
       const plainProducer = new rdkafka.KafkaJS.Kafka().producer(config)
       await plainProducer.connect()
@@ -245,11 +239,11 @@ for (const [client, functionName] of COMBINATIONS) {
       const connectAdmin = (producer) => producer.dependentAdmin().connect()
       const expected = await connectAdmin(plainProducer).catch((error) => error)
 
-      const unwrapped = new rdkafka.KafkaJS.Kafka().producer(config)
-      const producer = installKafkaJS(unwrapped, 'java', { refreshInterval: 1 })
+      const refreshing = new rdkafka.KafkaJS.Kafka().producer(config)
+      const producer = confluentDropIn.setPartitioner(refreshing, 'java', { refreshInterval: 1 })
       await producer.connect()
       await producer.send({ topic, messages: [{ key: 'user-3', value }] })
-      await nextRequest(unwrapped._getInternalClient())
+      await nextRequest(refreshing._getInternalClient())
 
       await Promise.all([
         producer.disconnect(),

@@ -1,4 +1,4 @@
-// Both functions on the real clients on librdkafka, which produce to its mock cluster. They take
+// `setPartitioner` on the real clients on librdkafka, which produce to its mock cluster. They take
 // minutes to build, so only `cargo xtask test --only node --all` runs this.
 
 import assert from 'node:assert/strict'
@@ -10,7 +10,6 @@ import { pathToFileURL } from 'node:url'
 import { partition } from 'copartition'
 import confluentDropIn from 'copartition/confluent'
 import rdkafkaDropIn from 'copartition/node-rdkafka'
-import { FUNCTION_NAMES } from './both_functions.mjs'
 import { vectors } from './checkout.mjs'
 import { releases } from './real_clients.mjs'
 
@@ -42,19 +41,16 @@ const topic = `t${N}`
 let cases = 0
 
 const CLIENTS = ['node-rdkafka', '@confluentinc/kafka-javascript']
-const COMBINATIONS = CLIENTS.flatMap((client) => FUNCTION_NAMES.map((name) => [client, name]))
 
-for (const [client, functionName] of COMBINATIONS) {
-  const install = rdkafkaDropIn[functionName]
-  const installKafkaJS = confluentDropIn[functionName]
+for (const client of CLIENTS) {
   const [[version, require]] = releases(client)
   const rdkafka = require(client)
   const cluster = await startMockCluster(library(require, client), [N])
   const settings = { 'bootstrap.servers': cluster, dr_cb: true }
 
   for (const rule of RULES) {
-    test(`${functionName}: ${client} ${version} places as ${rule}`, async () => {
-      const producer = install(new rdkafka.Producer(settings), rule)
+    test(`${client} ${version} places as ${rule}`, async () => {
+      const producer = rdkafkaDropIn.setPartitioner(new rdkafka.Producer(settings), rule)
       producer.setPollInterval(5)
       producer.connect()
       await once(producer, 'ready')
@@ -75,9 +71,9 @@ for (const [client, functionName] of COMBINATIONS) {
     })
   }
 
-  test(`${functionName}: the HighLevelProducer of ${client} ${version} places what it has serialized`, async () => {
+  test(`the HighLevelProducer of ${client} ${version} places what it has serialized`, async () => {
     const own = new rdkafka.HighLevelProducer(settings)
-    const producer = install(own, 'sarama:hash')
+    const producer = rdkafkaDropIn.setPartitioner(own, 'sarama:hash')
     const reports = []
     producer.on('delivery-report', (error, report) => reports.push(report))
     producer.connect()
@@ -109,10 +105,10 @@ for (const [client, functionName] of COMBINATIONS) {
 
   const { KafkaJS } = rdkafka
   for (const rule of KafkaJS === undefined ? [] : RULES) {
-    test(`${functionName}: the KafkaJS-style producer of ${client} ${version} places as ${rule}`, async () => {
+    test(`the KafkaJS-style producer of ${client} ${version} places as ${rule}`, async () => {
       const kafka = new KafkaJS.Kafka({ 'bootstrap.servers': cluster, log_level: 3 })
       const own = kafka.producer()
-      const producer = installKafkaJS(own, rule)
+      const producer = confluentDropIn.setPartitioner(own, rule)
       await assert.rejects(producer.send({ topic, messages: [{ key: 'a', value: 'v' }] }), {
         code: -172,
       })
@@ -131,8 +127,6 @@ for (const [client, functionName] of COMBINATIONS) {
         else await assert.rejects(sent, /Key must be a string or a Buffer/).then(() => (cases += 1))
       }
       const messages = KEYS.filter(isAccepted).map((key) => ({ key, value: 'v' }))
-      // The plain client modifies its messages, and only the wrapper copies them.
-      if (functionName === 'partitioned') messages.forEach(Object.freeze)
       const batch = {
         topicMessages: [
           { topic, messages },
@@ -149,14 +143,14 @@ for (const [client, functionName] of COMBINATIONS) {
       // This producer is connected already, and knows no count yet.
       const connected = kafka.producer()
       await connected.connect()
-      const late = installKafkaJS(connected, rule)
+      const late = confluentDropIn.setPartitioner(connected, rule)
       const last = late.send({ topic, messages: [{ key: 'user-3', value: 'v' }] })
       await Promise.all([last, late.disconnect()])
     })
   }
 }
 
-after(() => assert.equal(cases, FUNCTION_NAMES.length * (3 * RULES.length * KEYS.length + 2 * 18)))
+after(() => assert.equal(cases, 3 * RULES.length * KEYS.length + 2 * 18))
 
 /** Checks that a record is where its key belongs. An unassigned one may be anywhere. */
 function holds(rule, key, at) {

@@ -1,21 +1,20 @@
-// Both functions for node-rdkafka, on a producer that records what it is given.
+// `setPartitioner` for node-rdkafka, on a producer that records what it is given.
 // `librdkafka_clients.mjs` has the real ones.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { partition } from 'copartition'
-import dropIn, { partitioned } from 'copartition/node-rdkafka'
-import { ProducerDouble, forBothFunctions } from './both_functions.mjs'
+import { setPartitioner } from 'copartition/node-rdkafka'
+import { ProducerDouble } from './producer_double.mjs'
 import { installFakeClock } from './fake_clock.mjs'
 import { until } from './until.mjs'
 
-const testBoth = forBothFunctions(dropIn)
 const topic = 'orders'
 const value = Buffer.from('v')
 
-testBoth('each record gets its partition, by the bytes that the client sends', async (install) => {
+test('each record gets its partition, by the bytes that the client sends', async () => {
   for (const rule of ['java', 'librdkafka', 'sarama:hash', 'kafkajs@1']) {
-    const [own, producer] = await counted(install, 7, rule)
+    const [own, producer] = await counted(7, rule)
     // The client cuts text at a NUL, and takes any view for its bytes.
     const keys = [
       'user-3',
@@ -46,9 +45,9 @@ testBoth('each record gets its partition, by the bytes that the client sends', a
   }
 })
 
-testBoth('a count that is not known is asked for first', async (install) => {
+test('a count that is not known is asked for first', async () => {
   const own = new Recording(6)
-  const producer = install(own, 'java')
+  const producer = setPartitioner(own, 'java')
   assert.throws(() => producer.produce(topic, null, value, 'user-3'), {
     code: 'count_unknown',
     message:
@@ -60,8 +59,8 @@ testBoth('a count that is not known is asked for first', async (install) => {
   assert.deepEqual(own.partitions(), [5])
 })
 
-testBoth('a topic that is not there is waited for, and has no count', async (install, t) => {
-  const [own, producer] = await counted(install, 6)
+test('a topic that is not there is waited for, and has no count', async (t) => {
+  const [own, producer] = await counted(6)
   const clock = installFakeClock(t)
   // Each answer takes a second.
   t.mock.method(performance, 'now', () => 1000 * own.asked)
@@ -84,18 +83,18 @@ testBoth('a topic that is not there is waited for, and has no count', async (ins
   assert.equal(own.asked, 1 + 1 + 30, 'for 30 seconds, however many answers that are')
 })
 
-testBoth('a topic that is being created is waited for until it has partitions', async (install) => {
+test('a topic that is being created is waited for until it has partitions', async () => {
   const own = new Recording(0)
-  const counted = install(own, 'java').fetchPartitionCount(topic)
+  const counted = setPartitioner(own, 'java').fetchPartitionCount(topic)
   await until(() => own.asked === 1)
   own.count = 6
   assert.equal(await counted, 6)
   assert.equal(own.asked, 2)
 })
 
-testBoth('a partition that is named is kept, and a record without a key is left to the client', (install) => {
+test('a partition that is named is kept, and a record without a key is left to the client', () => {
   const own = new Recording(6)
-  const producer = install(own, 'java')
+  const producer = setPartitioner(own, 'java')
   producer.produce(topic, 0, value, 'user-3')
   producer.produce(topic, 99, value, 'user-3')
   producer.produce(topic, null, value)
@@ -108,16 +107,16 @@ testBoth('a partition that is named is kept, and a record without a key is left 
   assert.equal(own.asked, 0)
 })
 
-testBoth('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async (install) => {
-  const [own, producer] = await counted(install, 6)
+test('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async () => {
+  const [own, producer] = await counted(6)
   for (const key of [Buffer.from('abc').subarray(0, 0), Buffer.from(''), Buffer.concat([])])
     producer.produce(topic, null, value, key)
   assert.deepEqual(own.partitions(), [partition('', 6), -1, -1])
 })
 
-testBoth('an unassigned key is drawn; round robin, sticky and error place records without one', async (install) => {
+test('an unassigned key is drawn; round robin, sticky and error place records without one', async () => {
   const send = async (key, rule, unassigned) => {
-    const [own, producer] = await counted(install, 6, rule, { unassigned })
+    const [own, producer] = await counted(6, rule, { unassigned })
     for (let at = 0; at < 200; at += 1) producer.produce(topic, null, value, key)
     return own.partitions()
   }
@@ -133,10 +132,10 @@ testBoth('an unassigned key is drawn; round robin, sticky and error place record
   await assert.rejects(send(null, 'java', 'error'), { code: 'unassigned' })
 })
 
-testBoth('the count is asked for again after the interval, the old one serves meanwhile', async (install, t) => {
+test('the count is asked for again after the interval, the old one serves meanwhile', async (t) => {
   let now = 0
   t.mock.method(performance, 'now', () => now)
-  const [own, producer] = await counted(install, 6, 'java', { refreshInterval: 1_000 })
+  const [own, producer] = await counted(6, 'java', { refreshInterval: 1_000 })
   const send = () => producer.produce(topic, null, value, 'user-2')
   own.count = 8
   now = 999
@@ -161,8 +160,8 @@ testBoth('the count is asked for again after the interval, the old one serves me
   await assert.rejects(producer.fetchPartitionCount(topic), { message: 'no broker answers' })
 })
 
-testBoth('an unknown partition is reason to ask for the count again', async (install) => {
-  const [own, producer] = await counted(install, 8)
+test('an unknown partition is reason to ask for the count again', async () => {
+  const [own, producer] = await counted(8)
   own.count = 6
   own.errorCode = -190
   assert.throws(() => producer.produce(topic, null, value, 'user-2'), { code: -190 })
@@ -172,9 +171,9 @@ testBoth('an unknown partition is reason to ask for the count again', async (ins
   assert.equal(own.partitions().at(-1), partition('user-2', 6))
 })
 
-testBoth('the key of a HighLevelProducer is placed as it was serialized', async (install) => {
+test('the key of a HighLevelProducer is placed as it was serialized', async () => {
   const own = new HighLevel(6)
-  const producer = install(own, 'java')
+  const producer = setPartitioner(own, 'java')
   await producer.fetchPartitionCount(topic)
   own.serialize = (key) => `user-${key}`
   const done = []
@@ -187,21 +186,18 @@ testBoth('the key of a HighLevelProducer is placed as it was serialized', async 
   assert.deepEqual(done, [null, null, null, null, null, null, 'count_unknown'])
 })
 
-test('a HighLevelProducer whose produce was bound too early warns, and one bound later works', async (t) => {
-  const { mock } = t.mock.method(process, 'emitWarning', () => {})
+test('a HighLevelProducer works whose produce was bound before or after setPartitioner', async () => {
   const bind = (producer) => Object.assign(producer, { produce: producer.produce.bind(producer) })
-  partitioned(bind(new HighLevel(6)), 'java')
-
-  const own = Object.assign(new HighLevel(6), { serialize: String })
-  const producer = bind(partitioned(own, 'java'))
-  await producer.fetchPartitionCount(topic)
-  await new Promise((resolve) => producer.produce(topic, null, value, 'user-3', null, resolve))
-  assert.deepEqual(own.partitions(), [5])
-  assert.deepEqual(mock.calls.map((call) => call.arguments[1].code), ['replaced_produce'])
+  for (const producer of [setPartitioner(bind(new HighLevel(6)), 'java'), bind(setPartitioner(new HighLevel(6), 'java'))]) {
+    producer.serialize = String
+    await producer.fetchPartitionCount(topic)
+    await new Promise((resolve) => producer.produce(topic, null, value, 'user-3', null, resolve))
+    assert.deepEqual(producer.partitions(), [5])
+  }
 })
 
-testBoth('the client’s own errors are not changed, and everything else is its own', async (install) => {
-  const [own, producer] = await counted(install, 6)
+test('the client’s own errors are not changed, and everything else is its own', async () => {
+  const [own, producer] = await counted(6)
   assert.throws(() => producer.produce({}, null, value, 'a'), {
     message: '"topic" must be a string',
   })
@@ -220,15 +216,15 @@ testBoth('the client’s own errors are not changed, and everything else is its 
   assert.deepEqual([heard, own.name], [[1], 'changed'])
 })
 
-testBoth('a client that is set to the same partitioner needs no count', (install) => {
+test('a client that is set to the same partitioner needs no count', () => {
   const own = Object.assign(new Recording(6), { topicConfig: { partitioner: 'murmur2_random' } })
-  install(own, 'java').produce(topic, null, value, 'user-3')
+  setPartitioner(own, 'java').produce(topic, null, value, 'user-3')
   assert.deepEqual(own.partitions(), [-1])
-  const other = install(Object.assign(new Recording(6), { topicConfig: own.topicConfig }), 'md5')
+  const other = setPartitioner(Object.assign(new Recording(6), { topicConfig: own.topicConfig }), 'md5')
   assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
 })
 
-testBoth('the setting is read in each spelling that librdkafka accepts', (install) => {
+test('the setting is read in each spelling that librdkafka accepts', () => {
   for (const [topicConfig, used, notUsed] of [
     [{ 'topic.partitioner': 'murmur2_random' }, 'java', 'librdkafka'],
     [{ partitioner: ' murmur2_random' }, 'java', 'librdkafka'],
@@ -236,22 +232,22 @@ testBoth('the setting is read in each spelling that librdkafka accepts', (instal
     [{ 'topic.partitioner': 'murmur2_random', partitioner: 'consistent_random' }, 'librdkafka', 'java'],
   ]) {
     const own = Object.assign(new Recording(6), { topicConfig })
-    install(own, used).produce(topic, null, value, 'user-3')
+    setPartitioner(own, used).produce(topic, null, value, 'user-3')
     assert.deepEqual(own.partitions(), [-1])
-    const other = install(Object.assign(new Recording(6), { topicConfig }), notUsed)
+    const other = setPartitioner(Object.assign(new Recording(6), { topicConfig }), notUsed)
     assert.throws(() => other.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
   }
 })
 
-testBoth('a partition that the client reads as negative is no partition', async (install) => {
-  const [own, producer] = await counted(install, 6)
+test('a partition that the client reads as negative is no partition', async () => {
+  const [own, producer] = await counted(6)
   for (const given of ['-1', 2 ** 31, 2 ** 32 - 1, -0.5]) producer.produce(topic, given, value, 'user-3')
   assert.deepEqual(own.partitions(), [5, 5, 5, -0.5])
 })
 
-testBoth('a transaction is not committed while a record is missing for want of a count', async (install) => {
+test('a transaction is not committed while a record is missing for want of a count', async () => {
   const own = new Recording(6)
-  const producer = install(own, 'java')
+  const producer = setPartitioner(own, 'java')
   const commit = () => new Promise((resolve) => producer.commitTransaction(resolve))
   assert.throws(() => producer.produce(topic, null, value, 'user-3'), { code: 'count_unknown' })
   await producer.fetchPartitionCount(topic)
@@ -264,27 +260,19 @@ testBoth('a transaction is not committed while a record is missing for want of a
   assert.equal(await commit(), null, 'a new transaction starts without failures')
 })
 
-testBoth('a producer that connects again uses the counts of that moment', async (install) => {
-  const [own, producer] = await counted(install, 6)
+test('a producer that connects again uses the counts of that moment', async () => {
+  const [own, producer] = await counted(6)
   own.emit('ready', {}, { topics: [{ name: topic, partitions: Array(12).fill({}) }] })
   producer.produce(topic, null, value, 'user-3')
   assert.deepEqual(own.partitions(), [11])
 })
 
-test('the deprecated default partitioner is java', async () => {
+test('invalid arguments are refused at once', () => {
   const own = new Recording(6)
-  const producer = partitioned(own)
-  await producer.fetchPartitionCount(topic)
-  producer.produce(topic, null, value, 'user-3')
-  assert.deepEqual(own.partitions(), [5])
-})
-
-testBoth('invalid arguments are refused at once', (install) => {
-  const own = new Recording(6)
-  assert.throws(() => install(own, 'jav'), { code: 'unknown_partitioner' })
-  assert.throws(() => install(own, 'java', { unassigned: 'random' }), { code: 'unknown_unassigned' })
-  assert.throws(() => install(own, 'java', { refreshInterval: 1.5 }), { code: 'key_range' })
-  assert.throws(() => install('java'), {
+  assert.throws(() => setPartitioner(own, 'jav'), { code: 'unknown_partitioner' })
+  assert.throws(() => setPartitioner(own, 'java', { unassigned: 'random' }), { code: 'unknown_unassigned' })
+  assert.throws(() => setPartitioner(own, 'java', { refreshInterval: 1.5 }), { code: 'key_range' })
+  assert.throws(() => setPartitioner('java'), {
     code: 'key_type',
     message: 'producer must be a Producer or HighLevelProducer of node-rdkafka, got string',
   })
@@ -293,6 +281,7 @@ testBoth('invalid arguments are refused at once', (install) => {
 /** A producer as the client's is, keeping what it is given. */
 class Recording extends ProducerDouble {
   name = 'own'
+  topicConfig = { partitioner: 'fnv1a' }
   sent = []
   asked = 0
   answered = 0
@@ -337,9 +326,9 @@ class HighLevel extends Recording {
   }
 }
 
-async function counted(install, count, rule = 'java', options = undefined) {
+async function counted(count, rule = 'java', options = undefined) {
   const own = new Recording(count)
-  const producer = install(own, rule, options)
+  const producer = setPartitioner(own, rule, options)
   await producer.fetchPartitionCount(topic)
   return [own, producer]
 }

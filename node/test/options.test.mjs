@@ -1,10 +1,10 @@
-// Tests that every function either uses an option or rejects it, and never ignores it. Extra
-// arguments must still be accepted when a function is used as a callback, as in
-// `keys.map(murmur2)`.
+// Tests that every function uses an argument or rejects it. Only the index and the array of a call
+// such as `keys.map(murmur2)` are ignored.
 // The expected results for each key format are in tests/parity.
 
 import assert from 'node:assert/strict'
-import { Readable } from 'node:stream'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { test } from 'node:test'
 import { runInNewContext } from 'node:vm'
 import * as copartition from 'copartition'
@@ -17,6 +17,7 @@ test('an unknown or misplaced option throws a TypeError', () => {
   const misspelledOptions = { keyFromat: 'hex' }
   const topic = { name: 'a', keys: ['2a'], observed: [0], partitions: 6 }
   const packed = { data: Buffer.from('2a'), offsets: Int32Array.of(0, 2) }
+  const records = [{ key: '2a', partition: 0 }]
   const calls = [
     () => partition('2a', 6, 'java', misspelledOptions),
     () => partition('2a', 6, misspelledOptions),
@@ -33,6 +34,18 @@ test('an unknown or misplaced option throws a TypeError', () => {
     () => murmur2('43', 1000, { keyFormat: 'long' }),
     () => partition('43', 6, Promise.resolve('sarama')),
     () => partition('43', 6, 'java', {}, { keyFormat: 'long' }),
+    () => partition('43', 6, 'java', undefined, undefined, { keyFormat: 'long' }),
+    () => partition('2a', 6, { keyFormat: 'hex' }, { keyFormat: 'hex' }),
+    () => partition('43', 6, 'java', Promise.resolve({ keyFormat: 'long' })),
+    () => java.partitionBatch(['43'], Promise.resolve({ keyFormat: 'long' })),
+    () => copartition.identify(records, 6, Promise.resolve({ keyFormat: 'hex' })),
+    () => copartition.identify(records, 6, undefined, { keyFormat: 'hex' }),
+    () => copartition.splitKeys(records, 6, {}, { keyFormat: 'hex' }),
+    () => copartition.verify(records, 6, 'java', {}, { keyFormat: 'hex' }),
+    () => copartition.verify(records, 6, 'java', 12),
+    () => new assign.RoundRobin({}, 6),
+    () => new assign.RoundRobin().partition(6, {}, [0]),
+    () => new assign.StickyCache().onNewBatch(0, 6, {}, [0]),
     () => java.hash('2a', misspelledOptions),
     () => murmur2('2a', misspelledOptions),
     () => new Partitioner('java', 6, { keyFormat: 'hex' }),
@@ -55,57 +68,53 @@ test('an unknown or misplaced option throws a TypeError', () => {
 
 test('options may be empty, and may come from another realm', () => {
   for (const options of [{}, Object.create(null), runInNewContext('({})')]) {
-    assert.equal(partition('user-3', 6, options), 5)
+    assert.equal(partition('user-3', 6, 'java', options), 5)
   }
   assert.equal(partition(42, 12, runInNewContext("({ keyFormat: 'long' })")), 4)
 })
 
-test('functions accept the extra arguments that collections and streams pass to a callback', async () => {
-  // This is how lodash's mapValues calls them.
-  assert.equal(java.partition('user-3', 'id', { id: 'user-3' }), 5)
+test('a function of one key can be passed to map', () => {
   assert.deepEqual(KEYS.map(java.partition, java), [2, 2, 5])
-  assert.deepEqual(Array.from(KEYS, java.partition, java), [2, 2, 5])
-  assert.deepEqual(await Readable.from(KEYS).map(java.partition.bind(java)).toArray(), [2, 2, 5])
-  assert.doesNotThrow(() => new Set(KEYS).forEach(java.partition, java))
+  assert.deepEqual(['ab'].map(java.hash, java), [316155434])
   assert.deepEqual(['ab'].map(murmur2), [316155434])
   assert.equal([42].map(key.long)[0].toString('hex'), '000000000000002a')
 })
 
-test('functions accept the extra arguments that String.replace passes to a callback', () => {
-  assert.equal('user-1, user-3'.replace(/user-\d/g, java.partition.bind(java)), '2, 5')
-  assert.equal('of ab'.replace('ab', java.hash.bind(java)), 'of 316155434')
-  assert.equal('of ab'.replace('ab', murmur2), 'of 316155434')
-  assert.equal('of ab'.replace('ab', key.jsonString), 'of "ab"')
+test('a method refuses a count, and the calls that its error shows work', () => {
+  const refusal = {
+    code: 'key_type',
+    message: /\(key\) => p.partition\(key\).*partition\(key, count, name/,
+  }
+  for (const args of [[12], [6], [6, 'java'], [12, 'sarama'], [6, { keyFormat: 'hex' }]]) {
+    assert.throws(() => java.partition('2a', ...args), refusal)
+    assert.throws(() => java.hash('2a', ...args), refusal)
+  }
+  assert.throws(() => Array.from(KEYS, java.partition, java), refusal)
+  assert.deepEqual(
+    Array.from(KEYS, (text) => java.partition(text)),
+    [2, 2, 5],
+  )
+  assert.equal(partition('user-3', 12, 'java'), 11)
 })
 
-test('a method accepts a count and a name unless they contradict its Partitioner', () => {
-  for (const name of ['java', 'kafka-python', 'librdkafka:murmur2']) {
-    assert.equal(java.partition('user-3', 6, name), 5)
-    assert.equal(java.partition('757365722d33', 6, name, { keyFormat: 'hex' }), 5)
+test('each function of key takes as many arguments as the native one', () => {
+  const manifest = createRequire(import.meta.url).resolve('copartition/package.json')
+  const types = readFileSync(manifest.replace(/package.json$/, 'runtime/binding.d.ts'), 'utf8')
+  const declared = [...types.matchAll(/^ {2}export function (\w+)\((.*)\)/gm)]
+  assert.deepEqual(
+    Object.keys(key),
+    declared.map(([, name]) => name),
+  )
+  for (const [, name, parameters] of declared) {
+    const args = parameters.split(', ').map(() => Symbol('invalid'))
+    const isExtra = (error) => error.message.includes('no further argument')
+    assert.throws(
+      () => key[name](...args),
+      (error) => !isExtra(error),
+      name,
+    )
+    assert.throws(() => key[name](...args, 1), isExtra, name)
   }
-  assert.equal(java.partition('757365722d33', 6, { keyFormat: 'hex' }), 5)
-  assert.equal(java.hash('ab', 6, 'java'), 316155434)
-  const contradictions = [
-    ['user-3', 12, 'java'],
-    ['user-3', 6, 'platformatic'],
-    [null, 6, 'librdkafka:murmur2'],
-  ]
-  for (const args of contradictions) {
-    assert.throws(() => java.partition(...args), { code: 'key_type', message: /only the key/ })
-  }
-})
-
-// `('a', 6, 'librdkafka')` could come from String.replace, because 'a' is at offset 6 of that name.
-test('a count and a name are not mistaken for the offset and the string of String.replace', () => {
-  const javaWith12Partitions = new Partitioner('java', 12)
-  const contradiction = { code: 'key_type', message: /only the key/ }
-  for (const text of ['', 'a', 'afka']) {
-    assert.throws(() => javaWith12Partitions.partition(text, 6, 'librdkafka'), contradiction)
-    assert.throws(() => javaWith12Partitions.hash(text, 6, 'librdkafka'), contradiction)
-  }
-  assert.equal(javaWith12Partitions.partition('', 12, 'kafka-python'), 9)
-  assert.equal('user-3'.replace(/.*/g, java.partition.bind(java)), '53')
-  assert.equal('java'.replace(/^/, java.partition.bind(java)), '3java')
 })
 
 test('the hint for an invalid key depends on the requested key format', () => {

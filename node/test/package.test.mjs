@@ -50,8 +50,8 @@ test('each hook loads without its client, by import and by require, and has its 
   const hooks = {
     kafkajs: ['createPartitioner'],
     platformatic: ['partitioner'],
-    confluent: ['partitioned', 'setPartitioner'],
-    'node-rdkafka': ['partitioned', 'setPartitioner'],
+    confluent: ['setPartitioner'],
+    'node-rdkafka': ['setPartitioner'],
   }
   const { exports } = require('copartition/package.json')
   const paths = Object.keys(hooks).map((hook) => `./${hook}`)

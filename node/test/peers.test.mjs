@@ -9,9 +9,22 @@ import { createPartitioner } from 'copartition/kafkajs'
 import * as nodeRdkafka from 'copartition/node-rdkafka'
 import { partitioner as platformatic } from 'copartition/platformatic'
 import { vectors } from './checkout.mjs'
+import { ProducerDouble } from './producer_double.mjs'
 
 const PEERS = JSON.parse(readFileSync(join(vectors, '../peers/values.json')))
 const topic = 'test-topic-1'
+
+// A client on librdkafka. It keeps each record's partition, with null for one that is left to it.
+function librdkafkaClient(partitions) {
+  const client = new ProducerDouble((_, partition, value, key, timestamp, opaque) => {
+    client.partition = partition === -1 ? null : partition
+    opaque?.resolve()
+  })
+  const metadata = { topics: [{ name: topic, partitions: Array.from({ length: partitions }) }] }
+  const config = { partitioner: 'random' }
+  const getMetadata = (_, callback) => callback(null, metadata)
+  return Object.assign(client, { globalConfig: config, topicConfig: config, getMetadata })
+}
 
 // Each hook as its client asks it: name and count are given a function of the key.
 const hooks = {
@@ -25,32 +38,22 @@ const hooks = {
     return (key) => place({ topic }, key ?? undefined, {}) % partitions
   },
   async confluent(name, partitions) {
-    let sent
-    const admin = {
-      connect: async () => {},
-      fetchTopicMetadata: async () => [{ partitions: Array.from({ length: partitions }) }],
-    }
-    const producer = confluent.partitioned(
-      { send: async ({ messages }) => ([sent] = messages), dependentAdmin: () => admin },
-      name,
-    )
+    const client = librdkafkaClient(partitions)
+    const send = ({ messages: [{ key }] }) =>
+      new Promise((resolve, reject) => client.produce(topic, null, 'v', key, 0, { resolve, reject }))
+    const producer = confluent.setPartitioner({ send, dependentAdmin() {}, _getInternalClient: () => client }, name)
     return async (key) => {
       await producer.send({ topic, messages: [{ key, value: 'v' }] })
-      return sent.partition
+      return client.partition
     }
   },
   async 'node-rdkafka'(name, partitions) {
-    const metadata = { topics: [{ name: topic, partitions: Array.from({ length: partitions }) }] }
-    const producer = nodeRdkafka.partitioned(
-      {
-        produce: (_, partition) => partition,
-        getMetadata: (_, callback) => callback(null, metadata),
-        isConnected: () => true,
-      },
-      name,
-    )
+    const producer = nodeRdkafka.setPartitioner(librdkafkaClient(partitions), name)
     await producer.fetchPartitionCount(topic)
-    return (key) => producer.produce(topic, null, 'v', key)
+    return (key) => {
+      producer.produce(topic, null, 'v', key)
+      return producer.partition
+    }
   },
 }
 

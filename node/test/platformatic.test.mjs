@@ -92,8 +92,8 @@ for (const [version, require] of RELEASES) {
       'java assigns no partition to a record without a key, and unassigned=error forbids that'
     await assert.rejects(send([undefined]), { code: 'unassigned', message })
     const uncalled = await producer(require, { partitioner }, 6)
-    const got = 'partitioner must be a string, got object'
-    await assert.rejects(uncalled(['a']), { code: 'unknown_partitioner', message: got })
+    const got = /partitioner takes no further argument/
+    await assert.rejects(uncalled(['a']), { code: 'key_type', message: got })
   })
 
   test(`${version} learns the count for a wide digest from its metadata`, async () => {

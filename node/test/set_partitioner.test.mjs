@@ -1,10 +1,10 @@
-// Tests what only `setPartitioner` does: how it gets into a producer, and when it refuses to.
+// Tests how `setPartitioner` gets into a producer, and when it refuses to.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import confluent from 'copartition/confluent'
 import rdkafka from 'copartition/node-rdkafka'
-import { ProducerDouble } from './both_functions.mjs'
+import { ProducerDouble } from './producer_double.mjs'
 
 // Java puts this key on partition 5 of 6, and on partition 11 of 12.
 const RECORD = { topic: 'orders', messages: [{ key: 'user-3' }] }
@@ -52,7 +52,7 @@ class KafkaJSProducer {
   }
 }
 
-for (const [{ setPartitioner, partitioned }, Class] of [
+for (const [{ setPartitioner }, Class] of [
   [rdkafka, Producer],
   [confluent, KafkaJSProducer],
 ]) {
@@ -65,19 +65,10 @@ for (const [{ setPartitioner, partitioned }, Class] of [
     assert.deepEqual(Object.keys(producer), Object.keys(new Class()))
   })
 
-  test(`${Class.name}: a second call, or a mix with partitioned, throws`, () => {
-    for (const [first, second] of [
-      [setPartitioner, setPartitioner],
-      [setPartitioner, partitioned],
-      [partitioned, setPartitioner],
-    ]) {
-      const producer = new Class()
-      const result = first(producer, 'java')
-      for (const target of [producer, result, Object.create(result)]) {
-        assert.throws(() => second(target, 'sarama'), TypeError)
-      }
-      assert.throws(() => second(result, 'sarama'), { code: 'input' })
-    }
+  test(`${Class.name}: a second call throws`, () => {
+    const producer = setPartitioner(new Class(), 'java')
+    assert.throws(() => setPartitioner(producer, 'sarama'), { code: 'input' })
+    assert.throws(() => setPartitioner(Object.create(producer), 'sarama'), TypeError)
   })
 }
 

@@ -1,15 +1,13 @@
-// The option `topics` of every drop-in, and the warning for a missing partitioner name.
+// The option `topics` of every drop-in, and the error for a missing partitioner name.
 // tests/interop/broker/drop_ins/test_listed_topic.py tests the real producers against a broker.
 
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
 import { EventEmitter } from 'node:events'
 import { test } from 'node:test'
 import confluent from 'copartition/confluent'
 import { createPartitioner } from 'copartition/kafkajs'
 import rdkafka from 'copartition/node-rdkafka'
 import { partitioner } from 'copartition/platformatic'
-import { FUNCTION_NAMES } from './both_functions.mjs'
 import { answers } from './real_clients.mjs'
 
 const COUNT = 6
@@ -43,23 +41,6 @@ function mockConfluentProducer(globalConfig) {
   }
 }
 
-const openConfluent =
-  (install) =>
-  (...args) => {
-    const producer = install(mockConfluentProducer({ partitioner: 'fnv1a' }), ...args)
-    return (topic, key) => producer.send({ topic, messages: [{ key }] })
-  }
-
-const openRdkafka =
-  (install) =>
-  (...args) => {
-    const producer = install(mockProducer(), ...args)
-    return async (topic, key) => {
-      await producer.fetchPartitionCount(topic)
-      return producer.produce(topic, -1, null, key)
-    }
-  }
-
 // Each function takes a drop-in's arguments, and returns a function from topic and key to partition.
 const DROP_INS = {
   kafkajs(...args) {
@@ -71,17 +52,24 @@ const DROP_INS = {
     const metadata = { topics: { get: () => ({ partitionsCount: COUNT }) } }
     return (topic, key) => place({ topic }, key, { metadata }) % COUNT
   },
-  confluent: openConfluent(confluent.partitioned),
-  'node-rdkafka': openRdkafka(rdkafka.partitioned),
-  'setPartitioner of confluent': openConfluent(confluent.setPartitioner),
-  'setPartitioner of node-rdkafka': openRdkafka(rdkafka.setPartitioner),
+  confluent(...args) {
+    const producer = confluent.setPartitioner(mockConfluentProducer({}), ...args)
+    return (topic, key) => producer.send({ topic, messages: [{ key }] })
+  },
+  'node-rdkafka'(...args) {
+    const producer = rdkafka.setPartitioner(mockProducer(), ...args)
+    return async (topic, key) => {
+      await producer.fetchPartitionCount(topic)
+      return producer.produce(topic, -1, null, key)
+    }
+  },
 }
 
 const RECORDED = [...answers()].filter(([, key, count]) => key?.length > 0 && count === COUNT)
 
 for (const [client, open] of Object.entries(DROP_INS)) {
   test(`${client}: each topic gets the partitions of the real client that it names`, async () => {
-    const topics = { orders: 'librdkafka:consistent_random', ['__proto__']: 'pykafka:hashing' }
+    const topics = { orders: 'librdkafka:fnv1a_random', ['__proto__']: 'pykafka:hashing' }
     const place = open('java', { topics })
     const unlisted = ['orders.eu', 'Orders', 'constructor'].map((topic) => [topic, 'java'])
     for (const [topic, name] of [...Object.entries(topics), ...unlisted]) {
@@ -119,62 +107,48 @@ for (const [client, open] of Object.entries(DROP_INS)) {
   })
 }
 
-for (const name of FUNCTION_NAMES) {
-  test(`${name}: librdkafka itself places the topics that name its own partitioner`, async () => {
-    const args = ['librdkafka', { topics: { orders: 'java' } }]
-    const promising = confluent[name](mockConfluentProducer({}), ...args)
-    const producer = rdkafka[name](mockProducer({ globalConfig: {} }), ...args)
-    for (const key of ['user-3', '', null]) {
-      assert.equal(await promising.send({ topic: 'users', messages: [{ key }] }), undefined)
-      assert.equal(producer.produce('users', -1, null, key), -1)
-    }
-    assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
-    assert.throws(() => producer.produce('orders', -1, null, 'user-3'), { code: 'count_unknown' })
-  })
-
-  test(`${name}: only Confluent's client without a topic configuration uses the global partitioner`, async () => {
-    const globalConfig = { partitioner: 'murmur2_random' }
-    for (const [fields, expected] of [
-      [{}, 5],
-      [{ setPollInBackground() {} }, -1],
-      [{ setPollInBackground() {}, topicConfig: {} }, 5],
-    ]) {
-      const producer = rdkafka[name](mockProducer({ globalConfig, ...fields }), 'java')
-      await producer.fetchPartitionCount('orders')
-      assert.equal(producer.produce('orders', -1, null, 'user-3'), expected)
-    }
-  })
-
-  test(`${name}: with only topics, other records are passed through without a partition count`, async () => {
-    const options = { topics: { orders: 'java' }, unassigned: 'error' }
-    const config = { partitioner: 'fnv1a' }
-    const promising = confluent[name](mockConfluentProducer(config), options)
-    const producer = rdkafka[name](mockProducer({ topicConfig: config }), options)
-    const double = confluent.partitioned(
-      { send: async (sent) => sent, dependentAdmin() {} },
-      options,
-    )
-    for (const key of ['user-3', '', null]) {
-      const record = { topic: 'users', messages: [{ key }] }
-      assert.equal(await promising.send(record), undefined)
-      assert.equal((await double.send(record)).messages[0].partition, undefined)
-      assert.equal(producer.produce('users', -1, null, key), -1)
-    }
-    await producer.fetchPartitionCount('orders')
-    assert.equal(producer.produce('orders', -1, null, 'user-3'), 5)
-    assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
-    assert.throws(() => producer.produce('orders', -1, null, null), { code: 'unassigned' })
-  })
-}
-
-test("a wrapper around a wrapper fetches the counts of the inner one's topics", async () => {
-  const inner = rdkafka.partitioned(mockProducer(), { topics: { orders: 'java' } })
-  const outer = rdkafka.partitioned(inner, { topics: { audit: 'sarama' } })
-  await outer.fetchPartitionCount('orders')
-  assert.equal(outer.produce('orders', -1, null, 'user-3'), 5)
+test('librdkafka itself places the topics that name its own partitioner', async () => {
+  const args = ['librdkafka', { topics: { orders: 'java' } }]
+  const promising = confluent.setPartitioner(mockConfluentProducer({}), ...args)
+  const producer = rdkafka.setPartitioner(mockProducer({ globalConfig: {} }), ...args)
+  for (const key of ['user-3', '', null]) {
+    assert.equal(await promising.send({ topic: 'users', messages: [{ key }] }), undefined)
+    assert.equal(producer.produce('users', -1, null, key), -1)
+  }
+  assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
+  assert.throws(() => producer.produce('orders', -1, null, 'user-3'), { code: 'count_unknown' })
 })
 
-test('only the wrappers take topics without a name, and only as their last argument', () => {
+test("only Confluent's client without a topic configuration uses the global partitioner", async () => {
+  const globalConfig = { partitioner: 'murmur2_random' }
+  for (const [fields, expected] of [
+    [{}, 5],
+    [{ setPollInBackground() {} }, -1],
+    [{ setPollInBackground() {}, topicConfig: {} }, 5],
+  ]) {
+    const producer = rdkafka.setPartitioner(mockProducer({ globalConfig, ...fields }), 'java')
+    await producer.fetchPartitionCount('orders')
+    assert.equal(producer.produce('orders', -1, null, 'user-3'), expected)
+  }
+})
+
+test('with only topics, other records are passed through without a partition count', async () => {
+  const options = { topics: { orders: 'java' }, unassigned: 'error' }
+  const config = { partitioner: 'fnv1a' }
+  const promising = confluent.setPartitioner(mockConfluentProducer(config), options)
+  const producer = rdkafka.setPartitioner(mockProducer({ topicConfig: config }), options)
+  for (const key of ['user-3', '', null]) {
+    const record = { topic: 'users', messages: [{ key }] }
+    assert.equal(await promising.send(record), undefined)
+    assert.equal(producer.produce('users', -1, null, key), -1)
+  }
+  await producer.fetchPartitionCount('orders')
+  assert.equal(producer.produce('orders', -1, null, 'user-3'), 5)
+  assert.equal(await promising.send({ topic: 'orders', messages: [{ key: 'user-3' }] }), 5)
+  assert.throws(() => producer.produce('orders', -1, null, null), { code: 'unassigned' })
+})
+
+test('only setPartitioner takes topics without a name, and only as its last argument', () => {
   const options = { topics: {} }
   assert.throws(() => createPartitioner(options), /first argument must name .* 'kafkajs'/)
   assert.throws(() => partitioner(options), /first argument must name .* 'platformatic'/)
@@ -183,64 +157,40 @@ test('only the wrappers take topics without a name, and only as their last argum
   assert.throws(() => DROP_INS.confluent({ ...options, unasigned: 'error' }), /unasigned/)
 })
 
-for (const name of FUNCTION_NAMES) {
-  test(`${name}: a default partitioner beside topics warns once if it contradicts the configuration`, async (t) => {
-    const { mock } = t.mock.method(process, 'emitWarning', () => {})
-    const config = { partitioner: 'murmur2_random' }
-    const topics = { orders: 'sarama' }
-    for (const [args, warnings] of [
-      [['librdkafka', { topics }], 1],
-      [['librdkafka:murmur2', { topics }], 1],
-      [['librdkafka'], 0],
-      [['java', { topics, unassigned: 'sticky' }], 0],
-      [[{ topics }], 0],
-    ]) {
-      mock.resetCalls()
-      rdkafka[name](mockProducer({ topicConfig: config }), ...args)
-      assert.equal(mock.callCount(), warnings)
-      const producer = confluent[name](mockConfluentProducer(config), ...args)
-      for (const key of ['a', 'b']) await producer.send({ topic: 'users', messages: [{ key }] })
-      assert.equal(mock.callCount(), 2 * warnings)
+test('a default partitioner beside topics warns once if it contradicts the configuration', async (t) => {
+  const { mock } = t.mock.method(process, 'emitWarning', () => {})
+  const config = { partitioner: 'murmur2_random' }
+  const topics = { orders: 'sarama' }
+  for (const [args, warnings] of [
+    [['librdkafka', { topics }], 1],
+    [['librdkafka:murmur2', { topics }], 1],
+    [['librdkafka'], 0],
+    [['java', { topics, unassigned: 'sticky' }], 0],
+    [[{ topics }], 0],
+  ]) {
+    mock.resetCalls()
+    rdkafka.setPartitioner(mockProducer({ topicConfig: config }), ...args)
+    assert.equal(mock.callCount(), warnings)
+    const producer = confluent.setPartitioner(mockConfluentProducer(config), ...args)
+    for (const key of ['a', 'b']) await producer.send({ topic: 'users', messages: [{ key }] })
+    assert.equal(mock.callCount(), 2 * warnings)
+  }
+})
+
+for (const [client, open] of Object.entries(DROP_INS)) {
+  test(`${client}: a missing name is refused, and the error shows one that works`, async () => {
+    const required = {
+      code: 'unknown_partitioner',
+      message: /required, got undefined.* such as 'java'/,
     }
+    for (const args of [[], [undefined], [undefined, { unassigned: 'error' }]]) {
+      assert.throws(() => open(...args), required)
+    }
+    assert.equal(await open('java')('orders', Buffer.from('user-3')), 5)
+  })
+
+  test(`${client}: an argument after the options is refused`, () => {
+    const topics = { orders: 'sarama' }
+    assert.throws(() => open('java', {}, { topics }), { code: 'key_type', message: /no further/ })
   })
 }
-
-test('that warning does not throw under --throw-deprecation', () => {
-  const call = "partitioned({ ...producer, topicConfig: {} }, 'java', { topics: { a: 'sarama' } })"
-  const warnings = warningsOf('node-rdkafka', call, 'partitioner_mismatch', ['--throw-deprecation'])
-  assert.equal(warnings.length, 2)
-})
-
-/** Makes a call of a drop-in twice in a new process, and returns what that printed on stderr. */
-function warningsOf(client, call, code = 'missing_partitioner', flags = []) {
-  const program = `
-    const producer = { send() {}, dependentAdmin() {}, produce() {}, getMetadata() {} }
-    for (const _ of [1, 2]) require('copartition/${client}').${call}`
-  const { status, stderr } = spawnSync(process.execPath, [...flags, '-e', program], {
-    cwd: new URL('..', import.meta.url),
-    env: { ...process.env, NODE_NO_WARNINGS: '0' },
-    encoding: 'utf8',
-  })
-  assert.equal(status, 0, stderr)
-  return stderr.split('\n').filter((line) => line.includes(`[${code}]`))
-}
-
-for (const [client, call] of [
-  ['kafkajs', 'createPartitioner(undefined)'],
-  ['platformatic', 'partitioner()'],
-  ['confluent', 'partitioned(producer)'],
-  ['node-rdkafka', 'partitioned(producer)'],
-]) {
-  test(`${client}: a missing name means Java, and warns once with a call that does not`, async (t) => {
-    const warnings = warningsOf(client, call)
-    assert.equal(warnings.length, 1)
-    assert.deepEqual(warningsOf(client, warnings[0].match(/write (.*'java'\))/)[1]), [])
-
-    t.mock.method(process, 'emitWarning', () => {})
-    assert.equal(await DROP_INS[client](undefined)('orders', Buffer.from('user-3')), 5)
-  })
-}
-
-test('kafkajs: a call without arguments does not warn', () => {
-  assert.deepEqual(warningsOf('kafkajs', 'createPartitioner()'), [])
-})

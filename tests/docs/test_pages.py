@@ -131,8 +131,7 @@ def test_the_pages_of_python_and_node_list_every_public_name() -> None:
     for page, names in (("docs/python.md", of_python), ("docs/node.md", of_node)):
         table = PAGES[page].split("## All names")[1].split("##")[0]
         assert len(names) >= 25
-        unlisted = {"doctor", "moves", "split"} if names is of_node else set()
-        assert {it for it in names if f"`{it}`" not in table} == unlisted
+        assert [it for it in names if f"`{it}`" not in table] == []
 
 
 def test_the_readme_command_writes_the_pictured_report(tmp_path: Path) -> None:

@@ -29,7 +29,4 @@ export const {
   key,
   assign,
   version,
-  doctor,
-  moves,
-  split,
 } = copartition

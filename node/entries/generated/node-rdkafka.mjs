@@ -4,4 +4,4 @@
 import hook from './node-rdkafka.cjs'
 
 export default hook
-export const { partitioned, setPartitioner } = hook
+export const { setPartitioner } = hook

@@ -18,7 +18,7 @@ platformatic.partitioner('platformatic', { topics: { orders: undefined } })
 const codeOf = (error: unknown): copartition.ErrorCode => (error as copartition.CopartitionError).code
 // @ts-expect-error No error has this code.
 void (codeOf(null) === 'unknown_partitoner')
-void [placed, number, options, confluent.partitioned, rdkafka.partitioned]
+void [placed, number, options]
 
 interface ShopTopics {
   orders: string
@@ -28,24 +28,25 @@ declare const topics: ShopTopics
 declare const producer: confluent.Producer & rdkafka.Producer
 kafkajs.createPartitioner('kafkajs', { topics })
 platformatic.partitioner('platformatic', { topics })
-confluent.partitioned(producer, { topics })
-confluent.partitioned(producer, 'java', { topics })
-rdkafka.partitioned(producer, { topics })
-rdkafka.partitioned(producer, 'java', { topics })
-rdkafka.partitioned<rdkafka.Producer>(producer, { topics: { orders: 'java' } })
+rdkafka.setPartitioner(producer, 'java', { topics })
+rdkafka.setPartitioner<rdkafka.Producer>(producer, { topics: { orders: 'java' } })
 // @ts-expect-error A list has no partitioners.
-confluent.partitioned(producer, { topics: ['orders'] })
+confluent.setPartitioner(producer, { topics: ['orders'] })
 // @ts-expect-error A name is not a map.
-confluent.partitioned(producer, { topics: 'orders' })
+confluent.setPartitioner(producer, { topics: 'orders' })
 // @ts-expect-error A Map is not a plain object.
-confluent.partitioned(producer, { topics: new Map([['orders', 'java']]) })
+confluent.setPartitioner(producer, { topics: new Map([['orders', 'java']]) })
 // @ts-expect-error A topic's partitioner must be a name.
-confluent.partitioned(producer, { topics: { orders: 5 } })
+confluent.setPartitioner(producer, { topics: { orders: 5 } })
 
 confluent.setPartitioner(producer, { topics })
 confluent.setPartitioner(producer, 'java', { topics })
 void rdkafka.setPartitioner(producer, { topics }).fetchPartitionCount('orders')
 void rdkafka.setPartitioner(producer, 'java').fetchPartitionCount('orders')
+// @ts-expect-error A name is required.
+kafkajs.createPartitioner()
+// @ts-expect-error A name is required.
+platformatic.partitioner(undefined)
 // @ts-expect-error A name or topics is required.
 confluent.setPartitioner(producer)
 // @ts-expect-error A name or topics is required.
@@ -56,11 +57,10 @@ declare const config: { get<Value>(path: string): Value }
 kafkajs.createPartitioner('java', config.get('options'))
 kafkajs.createPartitioner('java', { topics: config.get('topics') })
 platformatic.partitioner('java', config.get('options'))
-confluent.partitioned(producer, config.get('partitioner'))
-confluent.partitioned(producer, 'java', config.get('options'))
+confluent.setPartitioner(producer, config.get('partitioner'))
 confluent.setPartitioner(producer, config.get('options'))
 confluent.setPartitioner(producer, 'java', config.get('options'))
-rdkafka.partitioned(producer, config.get('partitioner'))
-rdkafka.partitioned(producer, 'java', config.get('options'))
+rdkafka.setPartitioner(producer, config.get('partitioner'))
+rdkafka.setPartitioner(producer, 'java', config.get('options'))
 rdkafka.setPartitioner(producer, config.get('options'))
 rdkafka.setPartitioner(producer, { topics: config.get('topics') })

@@ -9,7 +9,7 @@ import { Kafka, type ICustomPartitioner, type ProducerConfig } from 'kafkajs'
 const unassigned: Unassigned = 'sticky'
 const options: Options = { unassigned }
 const create: ICustomPartitioner = createPartitioner('java', options)
-// Without a name it is deprecated, and still compiles.
+// @ts-expect-error a name is required
 const uncalled: ProducerConfig = { createPartitioner }
 new Kafka({ brokers: ['a:1'] }).producer({ createPartitioner: createPartitioner('sarama:hash') })
 const kafka = new Kafka({ brokers: ['a:1'] })

@@ -97,6 +97,10 @@ fn validate_options(options: Value<'_>, known_names: &[&CStr]) -> Result<(), Cal
     if options.as_object().is_array()? {
         return Err(Error::argument_type("options", "an object", "array").into());
     }
+    // A promise has no properties of its own, so a forgotten `await` would give empty options too.
+    if options.get_property(c"then")?.value_type()? == ValueType::Function {
+        return Err(Error::argument_type("options", "an object", "a promise: await it").into());
+    }
 
     let own_names = options.as_object().get_all_property_names(
         KeyCollectionMode::OwnOnly,

@@ -98,12 +98,6 @@ fn clients() -> List<ClientInfo> {
     List(rows.collect())
 }
 
-/// Converts a value of the field `nullKey` to the spelling of the deprecated field `missingKey`.
-#[napi(catch_unwind)]
-fn deprecated_policy(policy: String) -> String {
-    copartition::deprecated_policy(&policy)
-}
-
 /// Returns the version of copartition.
 #[napi(catch_unwind)]
 fn version() -> &'static str {

@@ -43,12 +43,6 @@ fn row(env: Env, name: Optional<PartitionerName>) -> Result<f64> {
     })
 }
 
-/// Returns whether a partitioner has this name.
-#[napi(catch_unwind)]
-fn is_partitioner(name: String) -> bool {
-    Partitioner::find(&name).is_some()
-}
-
 /// Returns the partition of `__consumer_offsets` that belongs to a consumer group. `partitions` is
 /// the partition count of that topic, and defaults to Kafka's default.
 #[napi(catch_unwind)]

@@ -73,12 +73,11 @@ def test_python(kind, new_topic, like_java, like_plain):
         ("confluent-kafka-javascript", "@confluentinc/kafka-javascript", 11),
     ],
 )
-@pytest.mark.parametrize("function", ["setPartitioner", "partitioned"])
-def test_node(client, package, places, function, new_topic, like_java):
+def test_node(client, package, places, new_topic, like_java):
     program = next(entry for entry in DROP_INS if entry["name"].startswith(f"{client}@"))
     listed, other = new_topic(7), new_topic(7)
     script = TARGET.parent / "tests/interop/clients/node/configured_topics.mjs"
-    arguments = [package, listed.bootstrap_servers, listed.name, other.name, "fnv1a", function]
+    arguments = [package, listed.bootstrap_servers, listed.name, other.name, "fnv1a"]
     output = subprocess.check_output(
         [program["command"][0], script, *arguments], cwd=program["folder"], timeout=SECONDS
     )
@@ -88,8 +87,8 @@ def test_node(client, package, places, function, new_topic, like_java):
     fnv1a = results["topic"]["plain"][other.name]
     assert fnv1a[2:] != results["nowhere"]["plain"][other.name][2:]
     for place, result in results.items():
-        plain, wrapped = result["plain"][other.name], result["wrapped"][other.name]
+        plain, ours = result["plain"][other.name], result["ours"][other.name]
         # Where the setting has no effect, null and empty keys can go to random partitions.
         start = 0 if plain[2:] == fnv1a[2:] else 2
-        assert wrapped[start:] == plain[start:], place
-        assert result["wrapped"][listed.name][1:] == like_java, place
+        assert ours[start:] == plain[start:], place
+        assert result["ours"][listed.name][1:] == like_java, place

@@ -6,10 +6,7 @@ import { setTimeout } from 'node:timers/promises'
 
 export const [bootstrap, defaultTopic, partitioner, unassigned] = process.argv.slice(-4)
 
-/** For the clients on librdkafka, a KIND that ends in `-partitioned` selects that function. */
-export const [kind, functionName = 'setPartitioner'] = process.argv
-  .at(-5)
-  .split(/-(?=partitioned$)/)
+export const kind = process.argv.at(-5)
 
 /** How long a record is tried. */
 export const giveUpMs = Number(process.env.GIVE_UP_MS ?? 120_000)

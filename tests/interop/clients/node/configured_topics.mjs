@@ -1,11 +1,11 @@
-// Sends the same keys with a plain and a wrapped producer, for each place where a client on
-// librdkafka accepts a partitioner, and prints the partitions as JSON. The clients are loaded from
-// the current directory. See test_configured_topics.py.
+// Sends the same keys with a plain producer and after `setPartitioner`, for each place where a
+// client on librdkafka accepts a partitioner, and prints the partitions as JSON. The clients are
+// loaded from the current directory. See test_configured_topics.py.
 
 import { createRequire } from 'node:module'
 import { promisify } from 'node:util'
 
-const [clientName, bootstrap, listed, other, setting, functionName] = process.argv.slice(2)
+const [clientName, bootstrap, listed, other, setting] = process.argv.slice(2)
 const require = createRequire(`${process.cwd()}/`)
 const client = require(clientName)
 const common = { 'bootstrap.servers': bootstrap, log_level: 0, 'linger.ms': 0 }
@@ -22,7 +22,7 @@ async function sendKeys(sendOne) {
 
 const callbackStyle = (globalConfig, topicConfig) => async (args) => {
   const plain = new client.Producer({ ...common, ...globalConfig, dr_cb: true }, topicConfig)
-  const producer = args ? require('copartition/node-rdkafka')[functionName](plain, ...args) : plain
+  const producer = args ? require('copartition/node-rdkafka').setPartitioner(plain, ...args) : plain
   producer.setPollInterval(1)
   await promisify(producer.connect).call(producer, {})
   await producer.fetchPartitionCount?.(listed)
@@ -36,7 +36,7 @@ const callbackStyle = (globalConfig, topicConfig) => async (args) => {
 
 const promiseStyle = (kafkaConfig, producerConfig) => async (args) => {
   const plain = new client.KafkaJS.Kafka({ ...common, ...kafkaConfig }).producer(producerConfig)
-  const producer = args ? require('copartition/confluent')[functionName](plain, ...args) : plain
+  const producer = args ? require('copartition/confluent').setPartitioner(plain, ...args) : plain
   await producer.connect()
   const partitions = await sendKeys(async (topic, key) => {
     const [report] = await producer.send({ topic, messages: [{ key, value: '0' }] })
@@ -66,6 +66,6 @@ const PLACES = {
 
 const results = {}
 for (const [place, send] of Object.entries(PLACES)) {
-  results[place] = { plain: await send(), wrapped: await send([{ topics }]) }
+  results[place] = { plain: await send(), ours: await send([{ topics }]) }
 }
 console.log(JSON.stringify(results))

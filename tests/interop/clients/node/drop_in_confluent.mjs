@@ -8,7 +8,6 @@ import {
   bootstrap,
   dropInArguments,
   follow,
-  functionName,
   kind,
   librdkafka,
   own,
@@ -54,7 +53,7 @@ function login() {
   }
 }
 
-const wrap = (client) => (own ? client : dropIn[functionName](client, ...dropInArguments()))
+const wrap = (client) => (own ? client : dropIn.setPartitioner(client, ...dropInArguments()))
 const producer = await retried(async () => {
   const common = TOKEN_PROVIDER ? login() : {}
   const client = new kafka.KafkaJS.Kafka(common).producer({ ...librdkafka, ...settings })

@@ -6,7 +6,6 @@ import kafka from 'node-rdkafka'
 import {
   dropInArguments,
   follow,
-  functionName,
   kind,
   librdkafka,
   listedTopic,
@@ -20,7 +19,7 @@ const TIMEOUT = 60_000
 // After a failed `connect`, the same producer would emit each report twice.
 const producer = await retried(async () => {
   const client = new kafka[kind]({ ...librdkafka, dr_msg_cb: true })
-  const made = own ? client : dropIn[functionName](client, ...dropInArguments())
+  const made = own ? client : dropIn.setPartitioner(client, ...dropInArguments())
   await promisify(made.connect).call(made, {})
   return made
 })

@@ -1,14 +1,14 @@
 // Programs that replace or extend a producer's methods. Each runs on a plain producer that is set
-// to Java's partitioner, and on a default one with `setPartitioner` or `partitioned`, and must
+// to Java's partitioner, and on a default one with `setPartitioner`, and must
 // give the same result.
 //
-// `wrappers.test.mjs` runs them on test doubles, and `librdkafka_beside_plain.mjs` on real clients.
+// `decorators.test.mjs` runs them on test doubles, and `librdkafka_beside_plain.mjs` on real clients.
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { test } from 'node:test'
 import confluentDropIn from 'copartition/confluent'
-import rdkafkaDropIn, { partitioned } from 'copartition/node-rdkafka'
+import rdkafkaDropIn from 'copartition/node-rdkafka'
 
 const topic = 't7'
 const key = 'user-3'
@@ -60,9 +60,9 @@ async function replaceMethod(t, object, name, use) {
   return log
 }
 
-/** Returns the subclasses that a function supports. Each one's `publish` sends the key `user-3`. */
-function subclasses(Producer, functionName) {
-  const common = {
+/** Returns subclasses of a producer. Each one's `publish` sends the key `user-3`. */
+function subclasses(Producer) {
+  return {
     'an arrow function with a private field': class extends Producer {
       #sent = 0
       publish = () => this.produce(topic, null, value, key, null, ++this.#sent)
@@ -73,11 +73,6 @@ function subclasses(Producer, functionName) {
         this.produce(topic, null, value, key)
       }
     },
-  }
-  if (functionName === 'partitioned') return common
-
-  return {
-    ...common,
     'super.produce': class extends Producer {
       publish() {
         super.produce(topic, null, value, key)
@@ -104,8 +99,8 @@ function subclasses(Producer, functionName) {
   }
 }
 
-/** Tests a function for node-rdkafka. `connect(t, Class, topicConfig)` resolves to a producer. */
-export function testProducerPrograms(client, functionName, Producer, connect) {
+/** Tests the drop-in for node-rdkafka. `connect(t, Class, topicConfig)` resolves to a producer. */
+export function testProducerPrograms(client, Producer, connect) {
   class Orders extends Producer {
     #sent = 0
 
@@ -137,7 +132,7 @@ export function testProducerPrograms(client, functionName, Producer, connect) {
   const publish = (producer) => delivered(producer, producer.publish())
 
   async function install(plain) {
-    const producer = rdkafkaDropIn[functionName](plain, OPTIONS)
+    const producer = rdkafkaDropIn.setPartitioner(plain, OPTIONS)
     await producer.fetchPartitionCount(topic)
     return producer
   }
@@ -169,27 +164,21 @@ export function testProducerPrograms(client, functionName, Producer, connect) {
     ],
   }
   for (const [description, program] of Object.entries(programs)) {
-    test(`${client}: ${description} works as without ${functionName}`, async (t) => {
+    test(`${client}: ${description} works as without setPartitioner`, async (t) => {
       const expected = await program(t, await connect(t, Orders, JAVA_CONFIG))
-      const producers = [await connect(t, Orders, {})]
-      if (functionName === 'partitioned') {
-        producers.push(partitioned(await connect(t, Orders, {}), { topics: {} }))
-      }
-      for (const producer of producers) {
-        assert.deepEqual(await program(t, await install(producer)), expected)
-      }
+      assert.deepEqual(await program(t, await install(await connect(t, Orders, {}))), expected)
     })
   }
 
-  for (const [description, Class] of Object.entries(subclasses(Producer, functionName))) {
-    test(`${client}: ${functionName} applies to ${description}`, async (t) => {
+  for (const [description, Class] of Object.entries(subclasses(Producer))) {
+    test(`${client}: setPartitioner applies to ${description}`, async (t) => {
       const expected = await publish(await connect(t, Class, JAVA_CONFIG))
       assert.notEqual(await publish(await connect(t, Class, {})), expected)
       assert.equal(await publish(await install(await connect(t, Class, {}))), expected)
     })
   }
 
-  test(`${client}: a decorator that calls the result of ${functionName} runs once`, async (t) => {
+  test(`${client}: a decorator that calls the result of setPartitioner runs once`, async (t) => {
     const expected = await send(await connect(t, Producer, JAVA_CONFIG))
     for (const schedule of [(call) => call(), setImmediate]) {
       const plain = await connect(t, Producer, {})
@@ -203,67 +192,10 @@ export function testProducerPrograms(client, functionName, Producer, connect) {
       assert.equal(await send(plain), expected)
     }
   })
-
-  if (functionName !== 'partitioned') return
-
-  test(`${client}: an arrow function that only reads a private field moves no key`, async (t) => {
-    class Counting extends Producer {
-      #errors = []
-      errors = () => this.#errors.length
-      describe = async (name) => JSON.stringify({ name, errors: this.#errors })
-    }
-    const plain = await connect(t, Counting, {})
-    const before = await send(plain)
-    const wrapper = await install(plain)
-    assert.deepEqual([wrapper.errors(), await wrapper.describe()], [0, '{"errors":[]}'])
-    assert.equal(await send(plain), before)
-  })
-
-  test(`${client}: partitioned warns once about a replaced or overridden produce`, async (t) => {
-    const { mock } = t.mock.method(process, 'emitWarning', () => {})
-    const plain = await connect(t, Orders, {})
-    await publish(await install(partitioned(plain, { topics: {} })))
-    assert.equal(mock.callCount(), 0)
-
-    const classes = subclasses(Producer, 'setPartitioner')
-    await install(await connect(t, classes['an override that serializes the key'], {}))
-    await install(await connect(t, classes['a replacement that serializes the key'], {}))
-    const replacedLater = await connect(t, Producer, {})
-    const wrapper = await install(replacedLater)
-    replacedLater.produce = () => 'stub'
-    assert.equal(await send(wrapper), await send(wrapper))
-    assert.equal(mock.callCount(), 3)
-    for (const call of mock.calls) {
-      assert.match(call.arguments[0], /setPartitioner/)
-      assert.equal(call.arguments[1].code, 'replaced_produce')
-    }
-  })
-
-  test(`${client}: only a method with private members redirects the producer`, async (t) => {
-    const plain = await connect(t, Orders, {})
-    const before = await send(plain)
-    const wrapper = partitioned(plain, OPTIONS)
-    await wrapper.fetchPartitionCount(topic)
-    const java = await delivered(wrapper, wrapper.publishUncounted())
-    assert.notEqual(java, before)
-    assert.equal(await send(plain), before)
-
-    wrapper.reset()
-    assert.equal(await send(plain), java)
-    assert.throws(() => partitioned(plain, 'sarama').publish(), { code: 'input' })
-  })
-
-  test(`${client}: the producer's own produce can be set to the wrapper's`, async (t) => {
-    const plain = await connect(t, Producer, {})
-    const wrapper = partitioned(plain, OPTIONS)
-    await wrapper.fetchPartitionCount(topic)
-    plain.produce = (...args) => wrapper.produce(...args)
-    assert.equal(await send(plain), await send(await connect(t, Producer, JAVA_CONFIG)))
-  })
 }
 
-/** Tests a function for the KafkaJS-style producer. `connect(t, config)` resolves to one. */
-export function testKafkaJSPrograms(client, functionName, connect) {
+/** Tests the drop-in for the KafkaJS-style producer. `connect(t, config)` resolves to one. */
+export function testKafkaJSPrograms(client, connect) {
   const record = () => ({ topic, messages: [{ key, value }] })
   const delivered = async (result) => [await result].flat().map((sent) => sent.partition ?? sent)
 
@@ -298,9 +230,6 @@ export function testKafkaJSPrograms(client, functionName, connect) {
       t.mock.reset()
       return log
     },
-  }
-  // These programs show the placeholder that `partitioned` puts into each message.
-  const innerPrograms = {
     async 'a decorator that clones or rebuilds the messages'(t, producer) {
       const log = []
       const prototype = Object.getPrototypeOf(producer)
@@ -327,13 +256,12 @@ export function testKafkaJSPrograms(client, functionName, connect) {
       return log
     },
   }
-  if (functionName === 'setPartitioner') Object.assign(programs, innerPrograms)
 
   for (const [description, program] of Object.entries(programs)) {
-    test(`${client}: ${description} works as without the KafkaJS-style ${functionName}`, async (t) => {
+    test(`${client}: ${description} works as without the KafkaJS-style setPartitioner`, async (t) => {
       const expected = await program(t, await connect(t, JAVA_CONFIG))
       assert.deepEqual(
-        await program(t, confluentDropIn[functionName](await connect(t, {}), OPTIONS)),
+        await program(t, confluentDropIn.setPartitioner(await connect(t, {}), OPTIONS)),
         expected,
       )
     })

@@ -1,15 +1,6 @@
-// Runs one test for both `setPartitioner` and `partitioned`, and has the parts of the real clients
-// that a test double needs for `setPartitioner`.
+// The parts of the real clients that a test double needs for `setPartitioner`.
 
 import { EventEmitter } from 'node:events'
-import { test } from 'node:test'
-
-export const FUNCTION_NAMES = ['setPartitioner', 'partitioned']
-
-/** Returns a variant of `test` that calls its body with each function of `dropIn`, and the context. */
-export const forBothFunctions = (dropIn) => (description, body) => {
-  for (const name of FUNCTION_NAMES) test(`${name}: ${description}`, (t) => body(dropIn[name], t))
-}
 
 /**
  * Imitates how node-rdkafka's `Producer` calls its native client, as in lib/producer.js.

@@ -1,8 +1,8 @@
-// Runs the programs of `wrapper_programs.mjs` on test doubles, because the real clients take
+// Runs the programs of `decorator_programs.mjs` on test doubles, because the real clients take
 // minutes to compile.
 
-import { FUNCTION_NAMES, ProducerDouble } from './both_functions.mjs'
-import { testKafkaJSPrograms, testProducerPrograms } from './wrapper_programs.mjs'
+import { ProducerDouble } from './producer_double.mjs'
+import { testKafkaJSPrograms, testProducerPrograms } from './decorator_programs.mjs'
 
 /** Where librdkafka's partitioners put the key `user-3` among 6 partitions. */
 const PARTITIONS = { murmur2_random: 5, consistent_random: 0 }
@@ -54,7 +54,5 @@ class KafkaJSProducer {
   }
 }
 
-for (const name of FUNCTION_NAMES) {
-  testProducerPrograms('a test double', name, Producer, (t, Class, config) => new Class(config))
-  testKafkaJSPrograms('a test double', name, (t, config) => new KafkaJSProducer(config))
-}
+testProducerPrograms('a test double', Producer, (t, Class, config) => new Class(config))
+testKafkaJSPrograms('a test double', (t, config) => new KafkaJSProducer(config))
