@@ -14,13 +14,12 @@ from kafka_broker import TARGET, Broker
 
 N = 6
 BY_LIBRDKAFKA = -1
-# The partition of a key that cannot be serialized.
-NOWHERE = 2**31 - 1
 CUSTOMERS = [b"customer-%d" % number for number in range(30)]
 WINDOWS = 5
 # How many bytes follow the inner key.
 WINDOW_BYTES = {"time": 8, "session": 16}
 POISONED = [b"before", b"poison", b"after"]
+STOPPED = ["stopped", "stopped-with-handler"]
 JOINS = ["joined-by-new-key", "joined-after-grouping", "joined-by-foreign-key"]
 WINDOWED = [
     f"{kind}-{name}" for kind in WINDOW_BYTES for name in ("plain", "java", "librdkafka", "named")
@@ -28,11 +27,11 @@ WINDOWED = [
 
 
 class Run(NamedTuple):
-    """The records of each topic, the results of queries, and the error of one application."""
+    """The records of each topic, the results of queries, and the errors of `STOPPED`."""
 
     topics: dict
     queried: dict
-    error: str
+    errors: list
 
 
 def inputs():
@@ -75,7 +74,7 @@ def run(request, tmp_path_factory):
         # A table drops the order with a null key.
         counts = {"orders-copy": 33, JOINS[0]: 33, JOINS[1]: 31, JOINS[2]: 32}
         counts |= dict.fromkeys(WINDOWED, 31 * WINDOWS)
-        counts |= {"skipped": 2, "stopped": 0, "recovered": 3}
+        counts |= {"filtered": 2} | dict.fromkeys(STOPPED, 1)
         for topic in counts:
             lab.topic(N, name=topic)
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
@@ -83,20 +82,21 @@ def run(request, tmp_path_factory):
             try:
                 for topic, count in counts.items():
                     wait_for_records(lab, streams, topic, count)
-                asked = [*CUSTOMERS, b"", b"poison"]
+                asked = [*CUSTOMERS, b""]
                 printed, _ = streams.communicate(b"".join(key + b"\n" for key in asked), 120)
             finally:
                 streams.kill()
         assert streams.returncode == 0
-        error, *partitions = printed.decode().splitlines()
+        lines = printed.decode().splitlines()
+        errors, partitions = lines[: len(STOPPED)], lines[len(STOPPED) :]
         topics = {topic: lab.read(topic) for topic in [*written, *counts]}
-    return Run(topics, dict(zip(asked, map(int, partitions), strict=True)), error)
+    return Run(topics, dict(zip(asked, map(int, partitions), strict=True)), errors)
 
 
 def wait_for_records(lab, streams, topic, count):
     """Counts different records, because a task that starts again repeats some."""
     deadline = time.monotonic() + 180
-    is_repeated = topic in ("recovered", "joined-after-grouping")
+    is_repeated = topic == "joined-after-grouping"
 
     def found():
         return len(placed(lab.read(topic))) if is_repeated else sum(lab.ends(topic))
@@ -135,17 +135,16 @@ def test_each_join_of_the_docs_finds_every_customer(run, topic):
 
 
 def test_a_query_finds_the_partition_of_each_key_also_of_the_empty_one(run):
-    assert run.queried == dict(placed(run.topics["customers"])) | {b"poison": NOWHERE}
+    assert run.queried == dict(placed(run.topics["customers"]))
 
 
-def test_the_handler_decides_about_a_key_that_cannot_be_serialized(run):
+@pytest.mark.parametrize("topic", STOPPED)
+def test_a_failing_serializer_stops_the_application_and_repeats_no_record(run, topic):
+    assert run.errors[STOPPED.index(topic)].endswith("SerializationException: poison")
+    assert [it.key for it in run.topics[topic]] == [b"before"]
+
+
+def test_a_filter_skips_a_key_that_cannot_be_serialized(run):
     others = {pair for pair in placed(run.topics["reference"]) if pair[0] != b"poison"}
-    assert placed(run.topics["skipped"]) == others
-    assert run.error.endswith("SerializationException: poison")
-    assert {it.key for it in run.topics["stopped"]} <= {b"before"}
-
-
-def test_a_key_is_not_misplaced_if_its_serializer_fails_only_for_a_moment(run):
-    right = placed(run.topics["reference"])
-    assert (b"poison", java(b"poison", N)) not in right
-    assert placed(run.topics["recovered"]) == right
+    assert placed(run.topics["filtered"]) == others
+    assert len(run.topics["filtered"]) == len(others)

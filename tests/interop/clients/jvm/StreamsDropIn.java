@@ -5,7 +5,6 @@ import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.serialization.Serde;
 import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.Serializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KeyQueryMetadata;
 import org.apache.kafka.streams.StreamsBuilder;
@@ -29,14 +28,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs {@code ExampleTopology}, and other topologies with a {@code StreamsPartitioner}.
  *
- * <p>Arguments: the bootstrap servers, and a folder for the state. It first prints the error that
- * stops an application without a handler. Then it reads keys from stdin, and prints the partition
- * that a query finds for each.
+ * <p>Arguments: the bootstrap servers, and a folder for the state. It first prints the errors that
+ * stop the two applications whose partitioner cannot serialize a key. Then it reads keys from
+ * stdin, and prints the partition that a query finds for each.
  */
 public class StreamsDropIn {
     private static final Serde<String> TEXT = Serdes.String();
@@ -62,34 +60,29 @@ public class StreamsDropIn {
         StreamsBuilder shop = new StreamsBuilder();
         ExampleTopology.addTo(shop);
         addWindows(shop);
-        copy(shop, "poisoned", "skipped", failing(Integer.MAX_VALUE));
-        CompletableFuture<Throwable> stopped = new CompletableFuture<>();
-        start(
-                arguments,
-                "stops",
-                copy(new StreamsBuilder(), "poisoned", "stopped", failing(Integer.MAX_VALUE)),
-                Map.of(),
-                stopped);
-
+        shop.<String, String>stream("poisoned")
+                .filter((key, value) -> !key.equals("poison"))
+                .to("filtered", withFailingPartitioner());
         CompletableFuture<Throwable> unexpected = new CompletableFuture<>();
         unexpected.thenAccept(
                 why -> {
                     why.printStackTrace();
                     Runtime.getRuntime().halt(1);
                 });
-        // The serializer works again just when Streams calls it after the partitioner.
-        StreamsBuilder recovers = copy(new StreamsBuilder(), "poisoned", "recovered", failing(2));
-        start(arguments, "recovers", recovers, Map.of("producer.max.block.ms", 3000), unexpected);
+        KafkaStreams streams = start(arguments, "shop", shop, Map.of(), unexpected);
+
         Map<String, ?> skips =
                 Map.of(
                         "production.exception.handler",
                         Skip.class,
                         "default.production.exception.handler",
                         Skip.class);
-        KafkaStreams streams = start(arguments, "shop", shop, skips, unexpected);
-
+        var stopped = startFailingCopy(arguments, "stopped", Map.of());
+        var stoppedWithHandler = startFailingCopy(arguments, "stopped-with-handler", skips);
         System.out.println(stopped.get().getCause());
-        StreamPartitioner<String, String> partitioner = librdkafka(failing(Integer.MAX_VALUE));
+        System.out.println(stoppedWithHandler.get().getCause());
+
+        StreamPartitioner<String, String> partitioner = librdkafka(TEXT.serializer());
         var keys = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String key; (key = keys.readLine()) != null; ) {
             KeyQueryMetadata found = streams.queryMetadataForKey("customers", key, partitioner);
@@ -132,23 +125,28 @@ public class StreamsDropIn {
                         });
     }
 
-    private static StreamsBuilder copy(
-            StreamsBuilder builder, String from, String to, Serializer<String> serializer) {
-        Serde<String> keys = Serdes.serdeFrom(serializer, new StringDeserializer());
-        builder.<String, String>stream(from)
-                .to(to, Produced.with(keys, TEXT, librdkafka(serializer)));
-        return builder;
+    /** Starts an application that copies {@code poisoned}, and returns the error that stops it. */
+    private static CompletableFuture<Throwable> startFailingCopy(
+            String[] arguments, String topic, Map<String, ?> settings) {
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream("poisoned").to(topic, withFailingPartitioner());
+        CompletableFuture<Throwable> stopped = new CompletableFuture<>();
+        start(arguments, topic, builder, settings, stopped);
+        return stopped;
     }
 
-    /** Returns a serializer that fails so many times for the key {@code poison}. */
-    private static Serializer<String> failing(int times) {
-        AtomicInteger failures = new AtomicInteger();
-        return (topic, key) -> {
-            if (key.equals("poison") && failures.getAndIncrement() < times) {
-                throw new SerializationException("poison");
-            }
-            return key.getBytes(StandardCharsets.UTF_8);
-        };
+    /**
+     * Only the partitioner's serializer fails for the key {@code poison}. That of Streams works.
+     */
+    private static Produced<String, String> withFailingPartitioner() {
+        Serializer<String> failing =
+                (topic, key) -> {
+                    if (key.equals("poison")) {
+                        throw new SerializationException("poison");
+                    }
+                    return key.getBytes(StandardCharsets.UTF_8);
+                };
+        return Produced.with(TEXT, TEXT, librdkafka(failing));
     }
 
     private static StreamPartitioner<String, String> librdkafka(Serializer<String> serializer) {

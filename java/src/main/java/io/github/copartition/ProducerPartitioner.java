@@ -39,6 +39,9 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
 
     static final String FOR_TOPIC = PARTITIONER_CONFIG + ".";
 
+    /** kafka-clients has a constant for this setting only since version 3.3. */
+    private static final String IGNORE_KEYS_CONFIG = "partitioner.ignore.keys";
+
     /** A record in a batch has about so many bytes besides its key, value and headers. */
     private static final int RECORD_OVERHEAD = 9;
 
@@ -58,10 +61,13 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
     /**
      * Reads the producer's settings.
      *
-     * @throws ConfigException if no partitioner is named, or a name or a setting is unknown
+     * @throws ConfigException if no partitioner is named, a name or a setting is unknown, or {@code
+     *     partitioner.ignore.keys} is true
      */
     @Override
     public void configure(Map<String, ?> settings) {
+        refuseIgnoreKeys(settings);
+
         String unassigned = text(settings, UNASSIGNED_CONFIG, Partitioner.CLIENT);
         Map<String, Partitioner> byTopic = new HashMap<>();
         for (String setting : settings.keySet()) {
@@ -147,6 +153,20 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
     @Override
     public void close() {
         assigners.clear();
+    }
+
+    /** Any partitioner class disables this setting, so unlisted topics would start to hash keys. */
+    private static void refuseIgnoreKeys(Map<String, ?> settings) {
+        Object given = settings.get(IGNORE_KEYS_CONFIG);
+        Object parsed = ConfigDef.parseType(IGNORE_KEYS_CONFIG, given, ConfigDef.Type.BOOLEAN);
+        if (Boolean.TRUE.equals(parsed)) {
+            throw new ConfigException(
+                    String.format(
+                            "%s=true has no effect with partitioner.class: remove it. To ignore"
+                                    + " the keys of topics that you do not list, set"
+                                    + " %s=java:ignore_keys",
+                            IGNORE_KEYS_CONFIG, PARTITIONER_CONFIG));
+        }
     }
 
     /** A pattern or a list of topics would match none, and its keys would be misplaced silently. */

@@ -17,25 +17,13 @@ import java.util.Set;
  *
  * <p>With a serializer of {@code WindowedSerdes}, it hashes only the key inside a windowed key, as
  * Streams does. If the partitioner assigns no partition, a key goes where Java's client puts it,
- * and the producer chooses the partition of a null key.
+ * and the producer chooses the partition of a null key. If the serializer throws, so does the
+ * partitioner.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values, which it ignores
  */
 public final class StreamsPartitioner<K, V> implements StreamPartitioner<K, V> {
-    /**
-     * The partition of a key that cannot be serialized, which no topic has.
-     *
-     * <p>Streams serializes the key again, and only then asks the application's handler whether to
-     * skip the record. An exception from here would bypass that handler. With no partition, the
-     * producer would place the key by murmur2 if the serializer works again by then. With a
-     * negative one, Streams fails before it asks the handler.
-     */
-    private static final int NOWHERE = Integer.MAX_VALUE;
-
-    /** A record that is sent to {@link #NOWHERE} blocks its task, so one failure is not enough. */
-    private static final int ATTEMPTS = 2;
-
     private final Partitioner partitioner;
     private final Serializer<? super K> keySerializer;
     private final boolean isWindowed;
@@ -77,39 +65,16 @@ public final class StreamsPartitioner<K, V> implements StreamPartitioner<K, V> {
      * @param key the record's key
      * @param value the record's value
      * @param partitions the topic's partition count
-     * @return the partition; null for an unassigned null key; {@link Integer#MAX_VALUE} for a key
-     *     that cannot be serialized
+     * @return the partition, or null for an unassigned null key
      */
     public Integer partition(String topic, K key, V value, int partitions) {
         return place(topic, key, null, partitions);
     }
 
     private Integer place(String topic, K key, Headers headers, int partitions) {
-        for (int attempt = 1; ; attempt++) {
-            byte[] hashed;
-            try {
-                hashed = hashedBytes(topic, key, headers);
-            } catch (ClassCastException wrongSerializer) {
-                // Streams does not give this one to the handler either.
-                throw wrongSerializer;
-            } catch (Exception failure) {
-                // Serializers in Kotlin or Scala throw checked exceptions too.
-                if (attempt < ATTEMPTS) {
-                    continue;
-                }
-                System.getLogger(StreamsPartitioner.class.getName())
-                        .log(
-                                System.Logger.Level.WARNING,
-                                "cannot serialize a key for the topic {0}, so it gets the partition"
-                                        + " {1}, which does not exist: {2}",
-                                topic,
-                                String.valueOf(NOWHERE),
-                                failure);
-                return NOWHERE;
-            }
-            int partition = partitioner.partitionOrLikeJava(hashed, partitions);
-            return partition == Partitioner.UNASSIGNED ? null : partition;
-        }
+        byte[] hashed = hashedBytes(topic, key, headers);
+        int partition = partitioner.partitionOrLikeJava(hashed, partitions);
+        return partition == Partitioner.UNASSIGNED ? null : partition;
     }
 
     /** The headers are null if Streams passes none. It still writes the key with headers then. */

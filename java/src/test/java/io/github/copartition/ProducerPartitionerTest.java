@@ -66,6 +66,37 @@ final class ProducerPartitionerTest {
     }
 
     @Test
+    void theSettingThatIgnoresKeysIsRefusedIfItIsTrue() {
+        ProducerPartitioner partitioner = new ProducerPartitioner();
+        Map<String, Object> settings = new HashMap<>();
+        settings.put("copartition.partitioner.orders", "librdkafka");
+        for (Object value : List.of(true, "true", " TRUE ")) {
+            settings.put("partitioner.ignore.keys", value);
+            Exception refused =
+                    assertThrows(ConfigException.class, () -> partitioner.configure(settings));
+            assertTrue(refused.getMessage().endsWith("copartition.partitioner=java:ignore_keys"));
+        }
+        for (Object value : List.of(false, "false")) {
+            settings.put("partitioner.ignore.keys", value);
+            partitioner.configure(settings);
+            assertEquals(5, place(partitioner, "eu.payments", KEY, SIX));
+        }
+    }
+
+    @Test
+    void unlistedTopicsCanIgnoreKeys() {
+        ProducerPartitioner partitioner =
+                configured("partitioner", "java:ignore_keys", "partitioner.orders", "librdkafka");
+        Set<Integer> used = new HashSet<>();
+        byte[] value = new byte[20_000];
+        for (int i = 0; i < 300; i++) {
+            used.add(partitioner.partition("eu.payments", KEY, KEY, value, value, SIX));
+        }
+        assertEquals(Set.of(0, 1, 2, 3, 4, 5), used);
+        assertEquals(0, place(partitioner, "orders", KEY, SIX));
+    }
+
+    @Test
     void aTopicIsRefusedIfOnlyItsRespelledNameHasASetting() {
         for (String spelling : List.of("eu.my.orders.2", "eu.myorders2", "eu.my-orders_2")) {
             ProducerPartitioner respelled = configured("partitioner." + spelling, "librdkafka");

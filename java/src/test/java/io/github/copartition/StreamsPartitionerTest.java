@@ -2,6 +2,7 @@ package io.github.copartition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 
 @Tag("kafka")
 final class StreamsPartitionerTest {
@@ -96,18 +96,18 @@ final class StreamsPartitionerTest {
     }
 
     @Test
-    void aKeyThatCannotBeSerializedTwiceGetsAPartitionThatDoesNotExist() {
-        AtomicInteger failures = new AtomicInteger(3);
+    void theExceptionOfTheSerializerIsThrown() {
+        SerializationException failure = new SerializationException("the registry is down");
         Serializer<String> failing =
                 (topic, key) -> {
-                    if (failures.getAndDecrement() > 0) {
-                        throw new SerializationException("the registry is down");
-                    }
-                    return key.getBytes(UTF_8);
+                    throw failure;
                 };
         var partitioner = new StreamsPartitioner<>("librdkafka", failing);
-        assertEquals(Integer.MAX_VALUE, partitioner.partition("t", "user-3", 1L, 6));
-        assertEquals(0, partitioner.partition("t", "user-3", 1L, 6));
+        assertSame(
+                failure,
+                assertThrows(
+                        SerializationException.class,
+                        () -> partitioner.partition("t", "user-3", 1L, 6)));
     }
 
     @Test
