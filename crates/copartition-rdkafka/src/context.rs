@@ -10,7 +10,8 @@ use rdkafka::statistics::Statistics;
 
 use crate::Partitioner;
 
-/// Wraps a producer context and adds a [`Partitioner`] to it.
+/// The context of a producer from [`base_producer`](crate::base_producer) or
+/// [`threaded_producer`](crate::threaded_producer), which adds a [`Partitioner`] to your own.
 ///
 /// All other callbacks are forwarded to the inner context: delivery reports, logs, statistics,
 /// errors and OAuth tokens.
@@ -22,10 +23,7 @@ pub struct Context<C = DefaultProducerContext> {
 
 impl<C> Context<C> {
     /// Wraps `inner` and adds `partitioner`.
-    ///
-    /// A producer with this context needs the configuration properties that
-    /// [`base_producer`](crate::base_producer) adds.
-    pub const fn new(inner: C, partitioner: Partitioner) -> Self {
+    pub(crate) const fn new(inner: C, partitioner: Partitioner) -> Self {
         Self { inner, partitioner }
     }
 

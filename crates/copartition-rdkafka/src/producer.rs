@@ -20,8 +20,8 @@ use crate::{Context, Partitioner};
 ///
 /// # Errors
 ///
-/// Returns `ClientCreation` if `config` sets the `partitioner` property, and any error that the
-/// rdkafka crate reports when it creates the producer.
+/// Returns `ClientCreation` if `config` sets `partitioner` or `topic.partitioner`, and any error
+/// that the rdkafka crate reports when it creates the producer.
 ///
 /// ```
 /// # #[cfg(feature = "rdkafka-0-40")] use rdkafka_0_40 as rdkafka;
@@ -68,11 +68,13 @@ pub fn threaded_producer<C: ProducerContext + 'static>(
 
 /// Returns a copy of `config` with the properties that [`base_producer`] describes.
 fn prepare_config(config: &ClientConfig, partitioner: &Partitioner) -> KafkaResult<ClientConfig> {
-    if let Some(other) = config.get("partitioner") {
-        return Err(KafkaError::ClientCreation(format!(
-            "config must be without partitioner, got {other:?}: pass it to Partitioner::named, \
-             such as \"librdkafka:{other}\""
-        )));
+    for property in ["partitioner", "topic.partitioner"] {
+        if let Some(other) = config.get(property) {
+            return Err(KafkaError::ClientCreation(format!(
+                "config must be without {property}, got {other:?}: pass it to \
+                 Partitioner::named, such as \"librdkafka:{other}\""
+            )));
+        }
     }
 
     let mut config = config.clone();

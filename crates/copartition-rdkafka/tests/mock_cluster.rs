@@ -233,13 +233,29 @@ fn round_robin_stays_even_when_threads_share_a_producer() {
 }
 
 #[test]
+fn a_partitioner_in_the_configuration_is_refused_under_either_name() {
+    let java = || Partitioner::named("java", "client").unwrap();
+    for property in ["partitioner", "topic.partitioner"] {
+        let mut config = ClientConfig::new();
+        config.set(property, "fnv1a");
+        let errors = [
+            base_producer(&config, DefaultProducerContext, java()).err(),
+            threaded_producer(&config, DefaultProducerContext, java()).err(),
+        ];
+        for error in errors {
+            let message = error.unwrap().to_string();
+            assert!(message.contains(&format!("without {property}, got \"fnv1a\"")), "{message}");
+            let suggested_name = message.rsplit('"').nth(1).unwrap();
+            assert!(Partitioner::named(suggested_name, "client").is_ok(), "{message}");
+        }
+    }
+}
+
+#[test]
 fn the_partitioner_works_with_or_without_topic_properties_and_keeps_them() {
     let cluster = Cluster::start();
     let topic = &cluster.create_topic(6);
-    // The other spelling of `partitioner` must not replace the callback.
-    let prefixed_partitioner = ("topic.partitioner", "fnv1a");
-    let settings =
-        [("client.id", "x"), ("compression.level", "3"), ("acks", "1"), prefixed_partitioner];
+    let settings = [("client.id", "x"), ("compression.level", "3"), ("acks", "1")];
     for (setting, value) in settings {
         let java = Partitioner::named("java", "client").unwrap();
         let mut config = cluster.config();
