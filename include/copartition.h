@@ -54,6 +54,18 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/** Makes the compiler warn if a function's result is ignored. MSVC's C needs /analyze for that. */
+#if (defined(__cplusplus) && __cplusplus >= 201703L) || (defined(_MSVC_LANG) && _MSVC_LANG >= 201703L)
+#define COP_NODISCARD [[nodiscard]]
+#elif defined(__GNUC__) || defined(__clang__)
+#define COP_NODISCARD __attribute__((__warn_unused_result__))
+#elif defined(_MSC_VER)
+#include <sal.h>
+#define COP_NODISCARD _Check_return_
+#else
+#define COP_NODISCARD
+#endif
+
 /** A client's partitioner. The type is opaque, and pointers to it refer to static data. */
 typedef struct cop_partitioner cop_partitioner;
 
@@ -142,6 +154,7 @@ const cop_partitioner *cop_partitioner_find(const char *name);
  * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
  * - COP_STATUS_REFUSED if the client itself rejects such a key.
  */
+COP_NODISCARD
 cop_status cop_partition(const cop_partitioner *partitioner,
                          const void *key,
                          size_t len,
@@ -469,7 +482,11 @@ const cop_partitioner *cop_partitioner_at(size_t index);
  * - COP_STATUS_NULL_POINTER if `key` or `out` is NULL;
  * - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits.
  */
-cop_status cop_hash(const cop_partitioner *partitioner, const void *key, size_t len, uint32_t *out);
+COP_NODISCARD
+cop_status cop_hash(const cop_partitioner *partitioner,
+                    const void *key,
+                    size_t len,
+                    uint32_t *out);
 
 /**
  * Describes keys that are stored back to back in the `data_len` bytes at `data`. Key `i` starts at
@@ -569,6 +586,7 @@ void cop_keys_set_validity(cop_keys *keys, const uint8_t *bits, size_t bits_len,
  * - COP_STATUS_OFFSETS if an offset is out of bounds, or the validity bitmap is too short;
  * - COP_STATUS_REFUSED if the client itself rejects one of the keys.
  */
+COP_NODISCARD
 cop_status cop_partition_batch(const cop_partitioner *partitioner,
                                const cop_keys *keys,
                                int32_t partitions,
@@ -586,6 +604,7 @@ cop_status cop_partition_batch(const cop_partitioner *partitioner,
  * leaves `out` unchanged and returns COP_STATUS_NO_HASH (see cop_hash) or one of the statuses of
  * cop_partition_batch.
  */
+COP_NODISCARD
 cop_status cop_hash_batch(const cop_partitioner *partitioner,
                           const cop_keys *keys,
                           uint32_t *out,
@@ -606,6 +625,7 @@ cop_status cop_hash_batch(const cop_partitioner *partitioner,
  * - COP_STATUS_NULL_POINTER if `counts` or `unassigned` is NULL;
  * - one of the statuses of cop_partition_batch in the other cases.
  */
+COP_NODISCARD
 cop_status cop_count_batch(const cop_partitioner *partitioner,
                            const cop_keys *keys,
                            int32_t partitions,
@@ -628,7 +648,7 @@ cop_status cop_count_batch(const cop_partitioner *partitioner,
  * - COP_STATUS_REFUSED if `group` is not valid UTF-8, because it is not known how a broker decodes
  *   such an id.
  */
-cop_status cop_group_partition(const char *group, int32_t partitions, int32_t *out);
+COP_NODISCARD cop_status cop_group_partition(const char *group, int32_t partitions, int32_t *out);
 
 /**
  * Hashes `len` bytes with Kafka's murmur2, the hash function of the Java client.
@@ -754,6 +774,7 @@ cop_status cop_key_schema_id_prefix(uint32_t schema_id, uint8_t out[5]);
  * - COP_STATUS_NULL_POINTER if `assigner` or `out` is NULL;
  * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
  */
+COP_NODISCARD
 cop_status cop_round_robin_partition(cop_round_robin *assigner,
                                      const int32_t *available,
                                      size_t len,
@@ -776,6 +797,7 @@ cop_status cop_round_robin_partition(cop_round_robin *assigner,
  * - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
  * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
  */
+COP_NODISCARD
 cop_status cop_sticky_cache_partition(cop_sticky_cache *assigner,
                                       const int32_t *available,
                                       size_t len,
@@ -802,6 +824,7 @@ cop_status cop_sticky_cache_partition(cop_sticky_cache *assigner,
  * - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
  * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
  */
+COP_NODISCARD
 cop_status cop_sticky_cache_on_new_batch(cop_sticky_cache *assigner,
                                          int32_t prev,
                                          const int32_t *available,
@@ -843,6 +866,7 @@ cop_status cop_sticky_cache_on_new_batch(cop_sticky_cache *assigner,
  * - COP_STATUS_NULL_POINTER if `state` is NULL, or `random` is NULL although it is needed;
  * - COP_STATUS_UNKNOWN_UNASSIGNED if `unassigned` is not a cop_unassigned value.
  */
+COP_NODISCARD
 cop_status cop_rdkafka_state_init(cop_rdkafka_state *state,
                                   const cop_partitioner *partitioner,
                                   uint32_t unassigned,
@@ -881,6 +905,7 @@ int32_t cop_rdkafka_partitioner(const rd_kafka_topic_s *rkt,
  * same values as cop_rdkafka_partitioner. Equal arguments give the same callback. A program can
  * have 256 different callbacks; a request for another one returns COP_STATUS_TOO_MANY_CALLBACKS.
  */
+COP_NODISCARD
 cop_status cop_rdkafka_callback_find(const cop_partitioner *partitioner,
                                      uint32_t unassigned,
                                      cop_rdkafka_random random,

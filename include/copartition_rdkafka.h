@@ -6,6 +6,7 @@
  *     if (cop_rdkafka_conf_set_partitioner(conf, "sarama", COP_UNASSIGNED_CLIENT, errstr,
  *                                          sizeof errstr)) {
  *         fprintf(stderr, "%s\n", errstr);
+ *         exit(1);
  *     }
  *
  * The partitioner then applies to records that are sent by topic name, and to topic handles from
@@ -66,6 +67,7 @@ static inline cop_status cop_rdkafka_prepare_(const void *target, const char *na
  * Returns COP_STATUS_OK on success. On failure, leaves `conf` unchanged and writes an error message
  * of at most `errstr_size` bytes to `errstr`, unless `errstr` is NULL.
  */
+COP_NODISCARD
 static inline cop_status cop_rdkafka_conf_set_partitioner(rd_kafka_conf_t *conf, const char *name,
                                                           cop_unassigned unassigned, char *errstr,
                                                           size_t errstr_size) {
@@ -94,6 +96,7 @@ static inline cop_status cop_rdkafka_conf_set_partitioner(rd_kafka_conf_t *conf,
  * is 0, librdkafka itself chooses the partitions of records without a key. So either set it
  * yourself, or also call cop_rdkafka_conf_set_partitioner.
  */
+COP_NODISCARD
 static inline cop_status cop_rdkafka_topic_conf_set_partitioner(rd_kafka_topic_conf_t *conf,
                                                                 const char *name,
                                                                 cop_unassigned unassigned,
@@ -214,6 +217,7 @@ static inline cop_status cop_rdkafka_open_topic_(rd_kafka_t *producer, const cha
  * - the partitioner must handle records without a key, but `sticky.partitioning.linger.ms` is not 0;
  * - the producer's default topic configuration has an opaque pointer.
  */
+COP_NODISCARD
 static inline rd_kafka_topic_t *cop_rdkafka_topic_new(rd_kafka_t *producer, const char *topic,
                                                       const char *name, cop_unassigned unassigned,
                                                       char *errstr, size_t errstr_size) {

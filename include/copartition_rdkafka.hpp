@@ -8,9 +8,6 @@
  * Call set_partitioner on the producer's configuration, and on EVERY configuration of type
  * CONF_TOPIC. A topic configuration inherits nothing from the producer. Without the call, its topic
  * silently uses CRC-32, and librdkafka offers no way to prevent that.
- *
- * Do not set an RdKafka::PartitionerCb. librdkafka calls it only for topic handles that were
- * created with its configuration, and for those handles it replaces this partitioner.
  */
 
 #ifndef COPARTITION_RDKAFKA_HPP
@@ -27,10 +24,24 @@ namespace copartition {
 
 /**
  * Sets the partitioner in a global or a topic configuration, as copartition_rdkafka.h describes.
- * For an unknown name, throws a copartition::error that suggests similar names.
+ *
+ * Throws a copartition::error for an unknown name, or with COP_STATUS_REFUSED if the configuration
+ * has a partitioner callback of its own.
  */
 inline void set_partitioner(RdKafka::Conf &conf, const std::string &name,
                             cop_unassigned unassigned = COP_UNASSIGNED_CLIENT) {
+    // RdKafka::Topic::create installs either of these callbacks in place of the partitioner.
+    RdKafka::PartitionerCb *callback = nullptr;
+    RdKafka::PartitionerKeyPointerCb *key_pointer_callback = nullptr;
+    conf.get(callback);
+    conf.get(key_pointer_callback);
+    if (callback != nullptr || key_pointer_callback != nullptr) {
+        const std::string property = callback ? "partitioner_cb" : "partitioner_key_pointer_cb";
+        throw error(COP_STATUS_REFUSED, "the configuration has a " + property +
+                                            ", which would replace the partitioner \"" + name +
+                                            "\". Remove the callback");
+    }
+
     char errstr[512];
     const cop_status status =
         conf.c_ptr_global() != nullptr

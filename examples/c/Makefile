@@ -30,12 +30,13 @@ $(OUT)/place_key_static: place_key.c
 		$$(pkg-config --variable=libdir copartition)/libcopartition.a \
 		$(DROP_UNUSED) -pthread
 
-# It needs librdkafka, so it is asked for by name.
-$(OUT)/rdkafka_producer: rdkafka_producer.c
+# These need librdkafka, so they are asked for by name.
+$(OUT)/rdkafka_producer $(OUT)/rdkafka_topic: $(OUT)/%: %.c
 	@mkdir -p $(OUT)
 	$(CC) $(CFLAGS) -o $@ $< $$(pkg-config --cflags --libs copartition rdkafka) $(RPATH)
 
 clean:
-	rm -f $(OUT)/place_key $(OUT)/place_key_static $(OUT)/place_column $(OUT)/rdkafka_producer
+	rm -f $(OUT)/place_key $(OUT)/place_key_static $(OUT)/place_column
+	rm -f $(OUT)/rdkafka_producer $(OUT)/rdkafka_topic
 
 .PHONY: all clean

@@ -16,6 +16,11 @@ static const char *const unknown_names[] = {
     "jaba", "", "kafkajs@", "kafkajs@new", "kafkajs:nope", "\xff",
 };
 
+/* Discards a status. GCC still warns about one that is cast to void. */
+static void ignore(cop_status status) {
+    (void)status;
+}
+
 static int32_t draw(void *opaque) {
     return (*(int32_t *)opaque)++;
 }
@@ -27,12 +32,12 @@ static void call_assigners(cop_round_robin *round_robin, cop_sticky_cache *stick
     size_t len;
     for (len = 0; len <= sizeof available / sizeof *available; len++) {
         const int32_t *list = len == 2 ? NULL : available;
-        (void)cop_round_robin_partition(round_robin, list, len, 6, &partition);
-        (void)cop_round_robin_partition(round_robin, list, len, 0, &partition);
-        (void)cop_sticky_cache_partition(sticky, list, len, 6, draw, &next, &partition);
-        (void)cop_sticky_cache_on_new_batch(sticky, partition, list, len, 6, draw, &next,
-                                            &partition);
-        (void)cop_sticky_cache_on_new_batch(sticky, 0, list, len, 0, draw, &next, &partition);
+        ignore(cop_round_robin_partition(round_robin, list, len, 6, &partition));
+        ignore(cop_round_robin_partition(round_robin, list, len, 0, &partition));
+        ignore(cop_sticky_cache_partition(sticky, list, len, 6, draw, &next, &partition));
+        ignore(cop_sticky_cache_on_new_batch(sticky, partition, list, len, 6, draw, &next,
+                                             &partition));
+        ignore(cop_sticky_cache_on_new_batch(sticky, 0, list, len, 0, draw, &next, &partition));
     }
 }
 
@@ -57,8 +62,8 @@ static void call_rdkafka_partitioner(const cop_partitioner *partitioner) {
     for (unassigned = COP_UNASSIGNED_CLIENT; unassigned <= COP_UNASSIGNED_ERROR; unassigned++) {
         cop_rdkafka_state state;
         size_t k;
-        (void)cop_rdkafka_state_init(&state, partitioner, unassigned, choose_last_partition,
-                                     is_available);
+        ignore(cop_rdkafka_state_init(&state, partitioner, unassigned, choose_last_partition,
+                                      is_available));
         for (k = 0; k < sizeof keys / sizeof *keys; k++) {
             (void)cop_rdkafka_partitioner(NULL, keys[k], lens[k], 12, &state, NULL);
         }
@@ -111,10 +116,10 @@ static void call_batch_functions(const cop_partitioner *partitioner) {
                          cop_partition(partitioner, "", 0, 12, &partition) != COP_STATUS_OK)) {
             continue;
         }
-        (void)cop_partition_batch(partitioner, &columns[column], 12, partitions, 3);
-        (void)cop_count_batch(partitioner, &columns[column], 12, counts, 12, &unassigned);
+        ignore(cop_partition_batch(partitioner, &columns[column], 12, partitions, 3));
+        ignore(cop_count_batch(partitioner, &columns[column], 12, counts, 12, &unassigned));
         if (cop_hash(partitioner, "a", 1, hashes) == COP_STATUS_OK) {
-            (void)cop_hash_batch(partitioner, &columns[column], hashes, 3);
+            ignore(cop_hash_batch(partitioner, &columns[column], hashes, 3));
         }
     }
 }
@@ -135,12 +140,12 @@ int main(void) {
             return 1;
         }
         for (k = 0; k < sizeof keys / sizeof *keys; k++) {
-            (void)cop_partition(partitioner, keys[k], lens[k], 12, &partition);
-            (void)cop_partition(partitioner, keys[k], lens[k], 0, &partition);
-            (void)cop_hash(partitioner, keys[k], lens[k], &hash);
+            ignore(cop_partition(partitioner, keys[k], lens[k], 12, &partition));
+            ignore(cop_partition(partitioner, keys[k], lens[k], 0, &partition));
+            ignore(cop_hash(partitioner, keys[k], lens[k], &hash));
         }
-        (void)cop_partition(partitioner, NULL, 0, 12, &partition);
-        (void)cop_partition(partitioner, NULL, 0, 12, NULL);
+        ignore(cop_partition(partitioner, NULL, 0, 12, &partition));
+        ignore(cop_partition(partitioner, NULL, 0, 12, NULL));
         (void)cop_partitioner_hashed_input(partitioner);
         (void)cop_partitioner_input_setting(partitioner);
         call_rdkafka_partitioner(partitioner);
@@ -149,8 +154,8 @@ int main(void) {
     for (k = 0; k < sizeof keys / sizeof *keys; k++) {
         hash ^= cop_murmur2(keys[k], lens[k]) ^ cop_crc32(keys[k], lens[k]);
         hash ^= cop_fnv1a(keys[k], lens[k]) ^ cop_kafkajs_legacy(keys[k], lens[k]);
-        (void)cop_group_partition(keys[k], 50, &partition);
-        (void)cop_group_partition(keys[k], 0, &partition);
+        ignore(cop_group_partition(keys[k], 50, &partition));
+        ignore(cop_group_partition(keys[k], 0, &partition));
     }
     for (k = 0; k < 2; k++) {
         call_assigners(&round_robins[k], &sticky_caches[k]);
@@ -160,7 +165,7 @@ int main(void) {
         if (cop_partitioner_find(unknown_names[k]) != NULL) {
             return 1;
         }
-        (void)cop_group_partition(unknown_names[k], 50, &partition);
+        ignore(cop_group_partition(unknown_names[k], 50, &partition));
     }
     (void)cop_partitioner_find("kafkajs@1.16.0");
     (void)cop_partitioner_find("kafkajs@9.x");

@@ -1,4 +1,4 @@
-// Tests cop_rdkafka_topic_new and copartition::open_topic on librdkafka's mock cluster. Expected
+// Tests cop_rdkafka_topic_new and copartition_rdkafka.hpp on librdkafka's mock cluster. Expected
 // partitions come from producers that have one of librdkafka's own partitioners.
 
 #include <copartition_rdkafka.hpp>
@@ -173,6 +173,47 @@ static void invalid_arguments_fail() {
     rd_kafka_destroy(consumer);
 }
 
+static struct FirstPartition : RdKafka::PartitionerCb, RdKafka::PartitionerKeyPointerCb {
+    std::int32_t partitioner_cb(const RdKafka::Topic *, const std::string *, std::int32_t,
+                                void *) override {
+        return 0;
+    }
+    std::int32_t partitioner_cb(const RdKafka::Topic *, const void *, std::size_t, std::int32_t,
+                                void *) override {
+        return 0;
+    }
+} first_partition;
+
+template <class Callback> static void a_callback_is_refused_until_it_is_removed(const char *property) {
+    std::string message;
+    const std::unique_ptr<RdKafka::Conf> conf(RdKafka::Conf::create(RdKafka::Conf::CONF_TOPIC));
+    conf->set(property, static_cast<Callback *>(&first_partition), message);
+    bool is_refused = false;
+    try {
+        copartition::set_partitioner(*conf, "java");
+    } catch (const copartition::error &error) {
+        is_refused = error.status() == COP_STATUS_REFUSED && strstr(error.what(), property);
+    }
+    CHECK(is_refused);
+
+    conf->set(property, static_cast<Callback *>(nullptr), message);
+    copartition::set_partitioner(*conf, "java");
+    const auto producer = create_producer();
+    const std::unique_ptr<RdKafka::Topic> orders(
+        RdKafka::Topic::create(producer.get(), "orders", conf.get(), message));
+    CHECK(send_records(*producer, orders.get()) == send_with_setting("murmur2_random"));
+}
+
+static void a_later_topic_configuration_does_not_replace_the_partitioner() {
+    std::string message;
+    const auto producer = create_producer();
+    const auto orders = copartition::open_topic(*producer, "orders", "java");
+    const std::unique_ptr<RdKafka::Conf> conf(RdKafka::Conf::create(RdKafka::Conf::CONF_TOPIC));
+    const std::unique_ptr<RdKafka::Topic> later(
+        RdKafka::Topic::create(producer.get(), "orders", conf.get(), message));
+    CHECK(send_records(*producer, later.get()) == send_with_setting("murmur2_random"));
+}
+
 int main() {
     only_the_opened_topic_changes();
     a_late_call_fails();
@@ -180,5 +221,9 @@ int main() {
     a_choice_for_null_keys_takes_effect_or_fails();
     the_users_opaque_is_never_lost();
     invalid_arguments_fail();
-    return finish_checks("test_rdkafka_topic", 31);
+    a_callback_is_refused_until_it_is_removed<RdKafka::PartitionerCb>("partitioner_cb");
+    a_callback_is_refused_until_it_is_removed<RdKafka::PartitionerKeyPointerCb>(
+        "partitioner_key_pointer_cb");
+    a_later_topic_configuration_does_not_replace_the_partitioner();
+    return finish_checks("test_rdkafka_topic", 39);
 }

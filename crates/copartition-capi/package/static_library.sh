@@ -25,7 +25,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # List the header's functions, and make a linker option for each that pulls it out of the archive.
-sed -n '/^typedef/d; s/^[a-z][^(]*[ *]\(cop_[a-z0-9_]*\)(.*/\1/p' "$header" >"$work/functions"
+sed -n '/^typedef/d; s/^[A-Za-z][^(]*[ *]\(cop_[a-z0-9_]*\)(.*/\1/p' "$header" >"$work/functions"
 sed 's/^/--undefined=/' "$work/functions" >"$work/roots"
 
 # Dissolve the section groups. Otherwise a program's linker would replace ours with another Rust

@@ -58,6 +58,7 @@ pub struct cop_sticky_cache {
 /// `*assigner` unchanged and returns:
 /// - COP_STATUS_NULL_POINTER if `assigner` or `out` is NULL;
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_round_robin_partition(
     assigner: *mut cop_round_robin,
@@ -107,6 +108,7 @@ pub unsafe extern "C" fn cop_round_robin_partition(
 /// `*assigner` unchanged and returns:
 /// - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_sticky_cache_partition(
     assigner: *mut cop_sticky_cache,
@@ -159,6 +161,7 @@ pub unsafe extern "C" fn cop_sticky_cache_partition(
 /// unchanged and returns:
 /// - COP_STATUS_NULL_POINTER if `assigner`, `draw` or `out` is NULL;
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_sticky_cache_on_new_batch(
     assigner: *mut cop_sticky_cache,

@@ -29,6 +29,7 @@ use crate::{cop_keys, cop_status};
 /// - COP_STATUS_OUTPUT_LENGTH if `out_len` is less than the number of keys, or `out` is misaligned;
 /// - COP_STATUS_OFFSETS if an offset is out of bounds, or the validity bitmap is too short;
 /// - COP_STATUS_REFUSED if the client itself rejects one of the keys.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partition_batch(
     partitioner: Option<&Partitioner>,
@@ -74,6 +75,7 @@ pub unsafe extern "C" fn cop_partition_batch(
 /// Returns COP_STATUS_OK and writes the unsigned hash of each key, or 0 for a null key. On failure,
 /// leaves `out` unchanged and returns COP_STATUS_NO_HASH (see cop_hash) or one of the statuses of
 /// cop_partition_batch.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_hash_batch(
     partitioner: Option<&Partitioner>,
@@ -118,6 +120,7 @@ pub unsafe extern "C" fn cop_hash_batch(
 /// - COP_STATUS_OUTPUT_LENGTH if `counts_len` is less than `partitions`;
 /// - COP_STATUS_NULL_POINTER if `counts` or `unassigned` is NULL;
 /// - one of the statuses of cop_partition_batch in the other cases.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_count_batch(
     partitioner: Option<&Partitioner>,

@@ -20,6 +20,7 @@ use crate::cop_status;
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
 /// - COP_STATUS_REFUSED if `group` is not valid UTF-8, because it is not known how a broker decodes
 ///   such an id.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_group_partition(
     group: *const c_char,

@@ -40,6 +40,7 @@ pub unsafe extern "C" fn cop_partitioner_find(name: *const c_char) -> Option<&'s
 /// - COP_STATUS_NULL_POINTER if `out` is NULL;
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
 /// - COP_STATUS_REFUSED if the client itself rejects such a key.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partition(
     partitioner: Option<&Partitioner>,

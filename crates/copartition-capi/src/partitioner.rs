@@ -137,6 +137,7 @@ pub extern "C" fn cop_partitioner_at(index: usize) -> Option<&'static Partitione
 /// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
 /// - COP_STATUS_NULL_POINTER if `key` or `out` is NULL;
 /// - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_hash(
     partitioner: Option<&Partitioner>,

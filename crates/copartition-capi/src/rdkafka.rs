@@ -116,6 +116,7 @@ pub struct cop_rdkafka_state {
 /// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
 /// - COP_STATUS_NULL_POINTER if `state` is NULL, or `random` is NULL although it is needed;
 /// - COP_STATUS_UNKNOWN_UNASSIGNED if `unassigned` is not a cop_unassigned value.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_rdkafka_state_init(
     state: *mut cop_rdkafka_state,

@@ -40,6 +40,7 @@ pub struct cop_rdkafka_callback {
 /// The arguments and statuses are those of cop_rdkafka_state_init, and the callback returns the
 /// same values as cop_rdkafka_partitioner. Equal arguments give the same callback. A program can
 /// have 256 different callbacks; a request for another one returns COP_STATUS_TOO_MANY_CALLBACKS.
+#[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_rdkafka_callback_find(
     partitioner: Option<&'static Partitioner>,

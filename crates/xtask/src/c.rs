@@ -145,6 +145,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         cargo.env("CC", "clang").env("CXX", "clang++");
         passed += run_tests(cargo.args([
             "compiler::",
+            "ignored_results::",
             "librdkafka::",
             "--skip=sanitizers",
             "--skip=valgrind",

@@ -7,8 +7,7 @@ use std::process::Command;
 use crate::{Linkage, SANITIZERS, compile, run, scratch_directory};
 
 /// The programs of `tests/c/` that need nothing but the library.
-pub(crate) const PROGRAMS: [&str; 4] =
-    ["test_abi", "test_header", "test_memory", "test_threads"];
+pub(crate) const PROGRAMS: [&str; 4] = ["test_abi", "test_header", "test_memory", "test_threads"];
 
 #[test]
 #[ignore = "needs the staged C library"]

@@ -12,6 +12,7 @@
 #![expect(clippy::unwrap_used, reason = "a test must stop if it cannot start its program")]
 
 mod compiler;
+mod ignored_results;
 mod librdkafka;
 mod linux_linking;
 mod linux_symbols;
@@ -61,11 +62,7 @@ fn scratch_directory(name: &str) -> PathBuf {
 /// executable to the directory `scratch` and returns its path.
 fn compile(source: &str, linkage: Linkage, options: &[&str], scratch: &Path) -> PathBuf {
     let program = scratch.join(format!("{linkage:?}"));
-    let mut compiler = if options.contains(&"c++") {
-        require_tool(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "g++")
-    } else {
-        require_tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc")
-    };
+    let mut compiler = compiler_command(options);
     // valgrind before 3.20 cannot read the DWARF 5 that clang writes by default.
     compiler.args(["-Wall", "-Wextra", "-Wpedantic", "-Werror", "-gdwarf-4"]).args(options);
     compiler.arg("-I").arg(installed_path("include")).arg(repository_path("tests").join(source));
@@ -88,6 +85,15 @@ fn compile(source: &str, linkage: Linkage, options: &[&str], scratch: &Path) -> 
 
     run(&mut compiler);
     program
+}
+
+/// Returns a command that runs the C compiler, or the C++ compiler if `options` has `-x c++`.
+fn compiler_command(options: &[&str]) -> Command {
+    if options.contains(&"c++") {
+        require_tool(&std::env::var("CXX").unwrap_or_else(|_| "c++".into()), "g++")
+    } else {
+        require_tool(&std::env::var("CC").unwrap_or_else(|_| "cc".into()), "gcc")
+    }
 }
 
 /// Returns a command that runs `program`. If the program is not installed, fails with the name of

@@ -31,7 +31,7 @@ fn the_makefile_finds_the_library_by_pkg_config() {
 #[ignore = "needs the staged C library, make, pkg-config and librdkafka's headers"]
 fn the_makefile_finds_librdkafka_by_pkg_config() {
     let out = scratch_directory("make-librdkafka");
-    run(make_command(&out).arg(out.join("rdkafka_producer")));
+    run(make_command(&out).args([out.join("rdkafka_producer"), out.join("rdkafka_topic")]));
 }
 
 #[test]

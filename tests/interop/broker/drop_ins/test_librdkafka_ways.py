@@ -24,13 +24,17 @@ COMPILERS = {"ways.c": ["cc", "-std=c99"], "ways.cpp": ["c++", "-std=c++17"]}
 each_way = pytest.mark.parametrize("way", ["name", "handle", "copied", "own"])
 
 
-@pytest.fixture(scope="module", params=COMPILERS)
-def program(request, tmp_path_factory):
-    built, prefix = tmp_path_factory.mktemp("ways") / "ways", TARGET / "stage/c"
-    command = [*COMPILERS[request.param], "-Wall", "-Wextra", "-Werror", SOURCES / request.param]
+def build(compiler, source, folder):
+    built, prefix = folder / source.stem, TARGET / "stage/c"
+    command = [*compiler, "-Wall", "-Wextra", "-Werror", source]
     command += [f"-I{prefix}/include", f"-L{prefix}/lib", f"-Wl,-rpath,{prefix}/lib"]
     subprocess.run([*command, "-lcopartition", "-lrdkafka++", "-lrdkafka", "-o", built], check=True)
     return built
+
+
+@pytest.fixture(scope="module", params=COMPILERS)
+def program(request, tmp_path_factory):
+    return build(COMPILERS[request.param], SOURCES / request.param, tmp_path_factory.mktemp("ways"))
 
 
 @pytest.fixture(params=["installed", "newest"])
@@ -63,6 +67,14 @@ def by_kafka_python(new_topic):
 @pytest.mark.parametrize("partitioner", ["java", "setting"])
 def test_keys_go_where_kafka_python_puts_them(send, by_kafka_python, way, partitioner):
     assert send(way, partitioner) == (by_kafka_python, 0)
+
+
+def test_the_example_of_the_readme_matches_kafka_python(new_topic, by_kafka_python, tmp_path):
+    example = build(["cc"], TARGET.parent / "examples/c/rdkafka_topic.c", tmp_path)
+    topic = new_topic(N)
+    printed = subprocess.check_output([example, topic.bootstrap_servers, topic.name, *KEYS])
+    expected = [b"%s -> partition %d" % pair for pair in zip(KEYS, by_kafka_python, strict=True)]
+    assert sorted(printed.splitlines()) == sorted(expected)
 
 
 def test_the_check_of_the_manual_finds_a_forgotten_topic_configuration(send, by_kafka_python):
