@@ -237,7 +237,7 @@ def test_a_stored_result_without_undecided_keys_can_be_read() -> None:
 def test_any_iterables_give_the_same_answer() -> None:
     expected = copartition.identify(KEYS, JAVA, 12)
     assert expected.parts[0].candidates[0].rule == "murmur2"
-    for keys in (tuple(KEYS), iter(KEYS), (key.encode() for key in KEYS), dict.fromkeys(KEYS)):
+    for keys in (tuple(KEYS), iter(KEYS), (key.encode() for key in KEYS), dict.fromkeys(KEYS).keys()):
         assert copartition.identify(keys, iter(JAVA), 12) == expected
     assert copartition.identify(map(bytearray, map(str.encode, KEYS)), JAVA, 12) == expected
     assert copartition.identify(np.array(KEYS), np.array(JAVA, np.int32), 12) == expected

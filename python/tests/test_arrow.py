@@ -398,9 +398,11 @@ def test_the_result_is_a_normal_column() -> None:
 
 def test_numpy_reads_the_result() -> None:
     java = copartition.Partitioner("java", 12)
-    placed = java.partition_batch(with_offsets([b"kafka", None, b""]))
+    with pytest.raises(copartition.Error, match=r"^keys\[1\] does not determine a partition"):
+        np.asarray(java.partition_batch(with_offsets([b"kafka", None, b""])))
+    placed = java.partition_batch(with_offsets([b"kafka", b""]))
     for array, dtype in ((np.asarray(placed), "int32"), (np.array(placed, np.int64), "int64")):
-        assert (str(array.dtype), array.tolist()) == (dtype, [4, -1, 9])
+        assert (str(array.dtype), array.tolist()) == (dtype, [4, 9])
     assert np.asarray(java.hash_batch(with_offsets([b"21"]))).tolist() == [3321034988]
     with pytest.raises(ValueError, match="must be copied"):
         np.array(placed, copy=False)

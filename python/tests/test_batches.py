@@ -21,6 +21,21 @@ CASES = json.loads((Path(__file__).parents[2] / "tests/batches/cases.json").read
 Keys = list[bytes | None]
 
 
+def assert_numpy_result(
+    partitioner: copartition.Partitioner, keys: Any, expected: list[int | None]
+) -> None:
+    """Checks the keys that have a partition, and that any other key raises with working advice."""
+    placed = partitioner.partition_batch(keys[np.array([it is not None for it in expected], bool)])
+    assert placed.dtype == np.int32
+    assert placed.tolist() == [it for it in expected if it is not None]
+    if None in expected:
+        message = rf"^keys\[{expected.index(None)}\] does not determine .* keys\.tolist\(\)"
+        with pytest.raises(copartition.Error, match=message) as raised:
+            partitioner.partition_batch(keys)
+        assert raised.value.code == "unassigned"
+        assert partitioner.partition_batch(keys.tolist()) == expected
+
+
 def as_text(keys: Keys) -> list[str | None] | None:
     try:
         return [None if key is None else key.decode() for key in keys]
@@ -87,12 +102,10 @@ def test_every_batch_is_placed_as_the_client_does(form: str, cases: Counter[str]
                 assert str(refused.value).endswith(f", key {case['refused']} of the batch")
         else:
             expected = case["expected"]
-            placed = partitioner.partition_batch(FORMS[form](keys))
             if is_numpy:
-                assert placed.dtype == np.int32
-                assert placed.tolist() == [-1 if it is None else it for it in expected]
+                assert_numpy_result(partitioner, FORMS[form](keys), expected)
             else:
-                assert placed == expected, case["name"]
+                assert partitioner.partition_batch(FORMS[form](keys)) == expected, case["name"]
             if case["partitions"] <= 1000:
                 counts = Counter(expected)
                 unassigned = counts.pop(None, 0)
@@ -121,8 +134,7 @@ def test_batches_of_any_size_equal_single_calls() -> None:
         expected = [partitioner.partition(key) for key in keys]
         for size in (0, 1, 2, 63, 64, 65, 1000, 1023, 1024, 1025, 2048, 5000):
             assert partitioner.partition_batch(keys[:size]) == expected[:size]
-            placed = partitioner.partition_batch(as_objects(keys[:size]))
-            assert placed.tolist() == [-1 if it is None else it for it in expected[:size]]
+            assert_numpy_result(partitioner, as_objects(keys[:size]), expected[:size])
 
 
 NUMBERS = [0, 1, -1, 42, 100, -100]
@@ -160,12 +172,13 @@ def test_numbers_are_the_bytes_that_their_serializer_writes(dtype: str) -> None:
 def test_a_masked_array_has_no_key_where_it_is_masked() -> None:
     java = copartition.Partitioner("java", 12)
     array = np.ma.array([42, 43, 44], mask=[False, True, False])
-    long = copartition.key.long
-    assert java.partition_batch(array, key_format="long").tolist() == [
-        java.partition(long(42)),
-        -1,
-        java.partition(long(44)),
-    ]
+    with pytest.raises(copartition.Error, match=r"^keys\[1\] does not determine a partition"):
+        java.partition_batch(array, key_format="long")
+    keys = [copartition.key.long(42), None, copartition.key.long(44)]
+    assert java.count_batch(array, key_format="long") == java.count_batch(keys)
+    hashes_null = copartition.Partitioner("librdkafka:murmur2", 12)
+    placed = hashes_null.partition_batch(array, key_format="long")
+    assert placed.tolist() == hashes_null.partition_batch(keys)
 
 
 def test_a_key_format_converts_texts_to_bytes() -> None:

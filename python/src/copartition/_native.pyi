@@ -122,16 +122,16 @@ class Column:
         [2, None, 5]
         """
     def to_numpy(self) -> Any:
-        """Returns the values as a new NumPy array. Partitions are int32, with -1 where the key does
-        not determine the partition. Hashes are uint32.
+        """Returns the values as a new NumPy array. Partitions are int32, and hashes are uint32.
 
-        Raises `KeyTypeError` if a hash is null, since no uint32 value is free to represent null.
+        NumPy has no null, so a null partition raises `Error` with the code `unassigned`, and a null
+        hash raises `KeyTypeError`.
 
         >>> import duckdb
         >>> java = copartition.Partitioner('java', 6)
-        >>> keys = duckdb.sql("SELECT unnest(['user-1', NULL, 'user-3']) AS key")
+        >>> keys = duckdb.sql("SELECT unnest(['user-1', 'user-3']) AS key")
         >>> java.partition_batch(keys, column='key').to_numpy()
-        array([ 2, -1,  5], dtype=int32)
+        array([2, 5], dtype=int32)
         """
     @property
     def null_count(self) -> int:
@@ -309,6 +309,8 @@ class LibrdkafkaPlugin:
 
         The function gets the return addresses on the native stack, and returns `None` if it fails.
         A thread-local variable would not do, because asyncio tasks create producers concurrently.
+
+        Raises `RuntimeError` if the plugin could not call that function on this thread.
         """
 
 @final
@@ -374,18 +376,18 @@ class Partitioner:
         """Returns the partition of each key, in the same kind of object as the keys.
 
         For a list or another iterable, it returns a list, with `None` where the key does not
-        determine the partition. For a NumPy array, it returns an int32 array, with -1 in those
-        places. For a column of pandas, Polars or pyarrow, it returns a column of the same library,
-        with nulls; a pandas result has the same index. For other objects with an Arrow column, such
-        as DuckDB's, it returns a `Column`.
+        determine the partition. For a column of pandas, Polars or pyarrow, it returns a column of
+        the same library, with nulls; a pandas result has the same index. For other objects with an
+        Arrow column, such as DuckDB's, it returns a `Column`. For a NumPy array, it returns an
+        int32 array, which has no null, so every key must determine a partition.
 
         `column` selects a table's column by name. `key_format` says how text and integers become
         bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. A format
         parses bytes as text, so leave it out for keys that are already serialized. Columns are not
         copied, and other threads can run while they are processed.
 
-        Raises `KeyTypeError`, and `Error` with the code `refused`, or `offsets` for an invalid
-        column.
+        Raises `KeyTypeError`, and `Error` with the code `refused`, `offsets` for an invalid column,
+        or `unassigned` for a key of a NumPy array that determines no partition.
 
         >>> java = copartition.Partitioner('java', 6)
         >>> java.partition_batch(['user-1', b'user-3', None])

@@ -11,7 +11,7 @@ use copartition_analysis::{self as analysis, MemorySize, MismatchLimit, Simulate
 use pyo3::prelude::*;
 use pyo3::types::{PyDict, PyFloat, PyString};
 
-use crate::columns::objects::iterate_argument;
+use crate::columns::objects::{SELECT_KEYS_HINT, iterate_keys};
 use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err};
 use crate::convert::integer::{self, Integer};
@@ -143,7 +143,7 @@ pub(super) fn extract_key_set(
     format: Option<KeyFormat>,
 ) -> PyResult<HashSet<Vec<u8>>> {
     let mut keys = HashSet::new();
-    for (index, key) in iterate_argument(name, value)?.enumerate() {
+    for (index, key) in iterate_keys(name, value, SELECT_KEYS_HINT)?.enumerate() {
         let key = key?;
         let argument = Argument::Row { column: name, index: index as u64 };
         keys.insert(extract_required_key(&key, format, argument)?.into_owned());

@@ -17,7 +17,7 @@ use pyo3::types::{PyIterator, PyList, PyString};
 use super::arrow_blocks::{ArrowBlocks, ValueKind};
 use crate::columns::key_batch::{import_columns_module, unwrap_pandas};
 use crate::columns::numpy::NumpyArray;
-use crate::columns::objects::iterate_argument;
+use crate::columns::objects::{iterate_column, iterate_keys};
 use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err, type_name};
 use crate::convert::integer::{self, Integer};
@@ -229,7 +229,13 @@ impl ColumnReader {
             (Some(array), Some(ValueKind::Integers)) => {
                 array.to_integer_iterable(name)?.try_iter()?
             }
-            _ => iterate_argument(name, &column)?,
+            (_, Some(ValueKind::Keys)) => {
+                let hint = "for a count of each key, pass mapping.keys() with \
+                            weights=mapping.values(); otherwise pass one column, such as \
+                            mapping[\"id\"]";
+                iterate_keys(name, &column, hint)?
+            }
+            _ => iterate_column(name, &column, "pass mapping.values(), in the order of the keys")?,
         };
         Ok(Self { name: name.into(), len, values: values.unbind(), arrow_blocks })
     }

@@ -100,7 +100,11 @@ fn build_output<'py>(
             import_columns_module(py)?.call_method1("like", arguments)
         }
         OutputKind::ArrowColumn => Ok(Bound::new(py, Column::new(results))?.into_any()),
-        OutputKind::NumpyArray => to_numpy(py, &results),
+        OutputKind::NumpyArray => {
+            let hint = "pass a list with None for a null key, such as keys.tolist(), or a column \
+                        of pandas, Polars or pyarrow";
+            to_numpy(py, &results, hint)
+        }
         // Most results have no nulls, and checking each value for null would slow them down.
         OutputKind::List if results.is_signed() && results.null_count() == 0 => {
             Ok(PyList::new(py, &*results.values)?.into_any())

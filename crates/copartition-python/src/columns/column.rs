@@ -9,7 +9,7 @@ use pyo3::types::{PyIterator, PyList, PySlice};
 
 use crate::columns::arrow::{ResultArray, into_capsule};
 use crate::columns::numpy;
-use crate::convert::error::to_py_err;
+use crate::convert::error::{to_py_err, unassigned_error};
 
 /// A sequence with an integer or `None` for each key of an Arrow column.
 ///
@@ -51,18 +51,20 @@ impl Column {
         PyList::new(py, self.results.iter())
     }
 
-    /// Returns the values as a new NumPy array. Partitions are int32, with -1 where the key does
-    /// not determine the partition. Hashes are uint32.
+    /// Returns the values as a new NumPy array. Partitions are int32, and hashes are uint32.
     ///
-    /// Raises `KeyTypeError` if a hash is null, since no uint32 value is free to represent null.
+    /// NumPy has no null, so a null partition raises `Error` with the code `unassigned`, and a null
+    /// hash raises `KeyTypeError`.
     ///
     /// >>> import duckdb
     /// >>> java = copartition.Partitioner('java', 6)
-    /// >>> keys = duckdb.sql("SELECT unnest(['user-1', NULL, 'user-3']) AS key")
+    /// >>> keys = duckdb.sql("SELECT unnest(['user-1', 'user-3']) AS key")
     /// >>> java.partition_batch(keys, column='key').to_numpy()
-    /// array([ 2, -1,  5], dtype=int32)
+    /// array([2, 5], dtype=int32)
     fn to_numpy<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        to_numpy(py, &self.results)
+        let hint = "use column.to_list(), pyarrow.array(column), polars.Series(column) or \
+                    pandas.array(column.to_list(), dtype='Int32')";
+        to_numpy(py, &self.results, hint)
     }
 
     /// The number of nulls.
@@ -150,22 +152,29 @@ impl Column {
     }
 }
 
-/// Copies partitions or hashes into a new NumPy array. A null partition becomes -1.
+/// Copies partitions or hashes into a new NumPy array. `hint` tells the user how to get partitions
+/// in a container that has nulls.
 ///
 /// # Errors
 ///
-/// `KeyTypeError` if a hash is null.
-pub(crate) fn to_numpy<'py>(py: Python<'py>, results: &ResultArray) -> PyResult<Bound<'py, PyAny>> {
-    if !results.is_signed() && results.null_count() > 0 {
-        let row = results.iter().position(|value| value.is_none()).unwrap_or_default();
-        let expected =
-            "str or a bytes-like object, since a null key has no hash and NumPy has no null";
-        return Err(to_py_err(
-            py,
-            &Error::argument_type(&format!("keys[{row}]"), expected, "None"),
-        ));
+/// `Error` with the code `unassigned` if a partition is null, and `KeyTypeError` if a hash is null.
+pub(crate) fn to_numpy<'py>(
+    py: Python<'py>,
+    results: &ResultArray,
+    hint: &str,
+) -> PyResult<Bound<'py, PyAny>> {
+    if results.null_count() == 0 {
+        return to_numpy_ignoring_nulls(py, results);
     }
-    to_numpy_ignoring_nulls(py, results)
+
+    let row = results.iter().position(|value| value.is_none()).unwrap_or_default();
+    if results.is_signed() {
+        let message =
+            format!("keys[{row}] does not determine a partition, and NumPy has no null: {hint}");
+        return Err(unassigned_error(py, message));
+    }
+    let expected = "str or a bytes-like object, since a null key has no hash and NumPy has no null";
+    Err(to_py_err(py, &Error::argument_type(&format!("keys[{row}]"), expected, "None")))
 }
 
 /// Copies the stored values into a new NumPy array. Null rows hold arbitrary values.

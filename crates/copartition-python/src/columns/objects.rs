@@ -3,15 +3,20 @@
 //! An [`ObjectBlock`] keeps its elements alive, so that [`super::key_batch`] can borrow their bytes
 //! instead of copying them.
 
-use pyo3::ffi;
+use copartition::Error;
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyIterator, PyList, PyString, PyTuple};
+use pyo3::types::{PyBytes, PyIterator, PyList, PyMapping, PyString, PyTuple};
+use pyo3::{ffi, intern};
 
 use crate::convert::error::{key_type_error, type_name};
 
 /// The number of objects in a full block. It is small enough that the keys are still in the CPU
 /// cache when they are hashed.
 pub(crate) const BLOCK_LEN: usize = 1024;
+
+/// The advice for a mapping that was passed as keys, to a function without `weights`.
+pub(crate) const SELECT_KEYS_HINT: &str =
+    "pass one column, such as mapping[\"id\"], or mapping.keys() for each key once";
 
 /// An iterable of Python objects. Lists and tuples are indexed, which is faster than iterating.
 pub(crate) enum ObjectSource<'py> {
@@ -21,12 +26,12 @@ pub(crate) enum ObjectSource<'py> {
 }
 
 impl<'py> ObjectSource<'py> {
-    /// Prepares to read the elements of `iterable`. `name` is the name of the Python argument, for
+    /// Prepares to read the keys in `iterable`. `name` is the name of the Python argument, for
     /// error messages.
     ///
     /// # Errors
     ///
-    /// The errors of [`iterate_argument`].
+    /// The errors of [`iterate_keys`].
     pub(crate) fn new(name: &str, iterable: &Bound<'py, PyAny>) -> PyResult<Self> {
         // Only the exact types are indexed, because a subclass may override `__iter__`.
         if let Ok(list) = iterable.cast_exact::<PyList>() {
@@ -35,7 +40,7 @@ impl<'py> ObjectSource<'py> {
         if let Ok(tuple) = iterable.cast_exact::<PyTuple>() {
             return Ok(Self::Tuple(tuple.clone()));
         }
-        Ok(Self::Iterator(iterate_argument(name, iterable)?))
+        Ok(Self::Iterator(iterate_keys(name, iterable, SELECT_KEYS_HINT)?))
     }
 
     /// Returns the next block, whose first object has the index `first_row`. A block with fewer
@@ -115,6 +120,48 @@ impl<'py> ObjectBlock<'py> {
     }
 }
 
+/// Returns an iterator over the argument `name`, which holds keys.
+///
+/// # Errors
+///
+/// The errors of [`iterate_column`], and `KeyTypeError` for an open file, because each line would
+/// be hashed with its line break.
+pub(crate) fn iterate_keys<'py>(
+    name: &str,
+    keys: &Bound<'py, PyAny>,
+    mapping_hint: &str,
+) -> PyResult<Bound<'py, PyIterator>> {
+    let py = keys.py();
+    // Some files, such as that of `tempfile.NamedTemporaryFile`, do not inherit from `io.IOBase`.
+    if keys.hasattr(intern!(py, "readline"))? {
+        let actual = format!(
+            "an open file ({}), whose lines end with a line break: pass file.read().splitlines()",
+            type_name(keys)?
+        );
+        return Err(key_type_error(py, &Error::argument_type(name, "an iterable of keys", actual)));
+    }
+    iterate_column(name, keys, mapping_hint)
+}
+
+/// Returns an iterator over the argument `name`, which has one value for each record.
+///
+/// # Errors
+///
+/// The errors of [`iterate_argument`], and `KeyTypeError` with `mapping_hint` for a mapping,
+/// because its values would be ignored.
+pub(crate) fn iterate_column<'py>(
+    name: &str,
+    column: &Bound<'py, PyAny>,
+    mapping_hint: &str,
+) -> PyResult<Bound<'py, PyIterator>> {
+    if column.is_instance_of::<PyMapping>() {
+        let actual = format!("a mapping ({}): {mapping_hint}", type_name(column)?);
+        let error = Error::argument_type(name, "a list or another column", actual);
+        return Err(key_type_error(column.py(), &error));
+    }
+    iterate_argument(name, column)
+}
+
 /// Returns an iterator over the argument `name`.
 ///
 /// # Errors
@@ -127,7 +174,7 @@ pub(crate) fn iterate_argument<'py>(
 ) -> PyResult<Bound<'py, PyIterator>> {
     let is_string = iterable.is_instance_of::<PyString>() || iterable.is_instance_of::<PyBytes>();
     if is_string || !iterable.hasattr("__iter__")? {
-        let error = copartition::Error::argument_type(name, "an iterable", type_name(iterable)?);
+        let error = Error::argument_type(name, "an iterable", type_name(iterable)?);
         return Err(key_type_error(iterable.py(), &error));
     }
     iterable.try_iter()

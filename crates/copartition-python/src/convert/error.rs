@@ -70,6 +70,12 @@ pub(crate) fn input_error(py: Python<'_>, message: &impl ToString) -> PyErr {
     with_code(py, Error::new_err(message.to_string()), "input")
 }
 
+/// Creates an `Error` with the code `unassigned`, for a key that needs a partition and has none.
+#[cold]
+pub(crate) fn unassigned_error(py: Python<'_>, message: String) -> PyErr {
+    with_code(py, Error::new_err(message), ErrorId::Unassigned.as_str())
+}
+
 /// Creates a `KeyTypeError` with the message of `error`. Its code is always `key_type`.
 #[cold]
 pub(crate) fn key_type_error(py: Python<'_>, error: &copartition::Error) -> PyErr {

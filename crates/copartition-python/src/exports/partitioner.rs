@@ -178,18 +178,18 @@ impl Partitioner {
     /// Returns the partition of each key, in the same kind of object as the keys.
     ///
     /// For a list or another iterable, it returns a list, with `None` where the key does not
-    /// determine the partition. For a NumPy array, it returns an int32 array, with -1 in those
-    /// places. For a column of pandas, Polars or pyarrow, it returns a column of the same library,
-    /// with nulls; a pandas result has the same index. For other objects with an Arrow column, such
-    /// as DuckDB's, it returns a `Column`.
+    /// determine the partition. For a column of pandas, Polars or pyarrow, it returns a column of
+    /// the same library, with nulls; a pandas result has the same index. For other objects with an
+    /// Arrow column, such as DuckDB's, it returns a `Column`. For a NumPy array, it returns an
+    /// int32 array, which has no null, so every key must determine a partition.
     ///
     /// `column` selects a table's column by name. `key_format` says how text and integers become
     /// bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. A format
     /// parses bytes as text, so leave it out for keys that are already serialized. Columns are not
     /// copied, and other threads can run while they are processed.
     ///
-    /// Raises `KeyTypeError`, and `Error` with the code `refused`, or `offsets` for an invalid
-    /// column.
+    /// Raises `KeyTypeError`, and `Error` with the code `refused`, `offsets` for an invalid column,
+    /// or `unassigned` for a key of a NumPy array that determines no partition.
     ///
     /// >>> java = copartition.Partitioner('java', 6)
     /// >>> java.partition_batch(['user-1', b'user-3', None])

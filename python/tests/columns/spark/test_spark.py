@@ -137,6 +137,16 @@ def test_a_refused_key_is_an_error_of_spark(session: SparkSession, refused_null_
         spark.repartition(frame, "key", 6, "pykafka:hashing").collect()
 
 
+def test_a_struct_with_one_field_is_refused(session: SparkSession) -> None:
+    frame = session.createDataFrame([(("user-3",),)], "key struct<id: string>")
+    for job in (frame.select(spark.partition("key", 6)), spark.repartition(frame, "key", 6)):
+        with pytest.raises(PythonException, match="got a struct: select the field"):
+            job.collect()
+    with pytest.raises(copartition.KeyTypeError):
+        spark.spread(frame, 6)
+    assert frame.select(spark.partition("key.id", 6)).collect()[0][0] == 5
+
+
 def test_invalid_arguments_besides_the_keys_are_errors_at_once(session: SparkSession) -> None:
     frame = session.createDataFrame([("a",)], "key string")
     for arguments in ((0,), (6, "jav"), (6, "java", "integer")):

@@ -211,3 +211,13 @@ def test_registering_once_more_replaces(con: duckdb.DuckDBPyConnection) -> None:
     copartition.duckdb.register(con)
     assert answers(con, "SELECT kafka_partition('user-3', 6)") == [5]
     assert answers(con.cursor(), "SELECT kafka_partition('user-3', 6)") == [5]
+
+
+@pytest.mark.parametrize(
+    "call", ["kafka_partition(%s, 12)", "kafka_murmur2(%s)", "kafka_murmur2_masked(%s)"]
+)
+def test_a_struct_with_one_field_is_refused(con: duckdb.DuckDBPyConnection, call: str) -> None:
+    query = f"SELECT {call} FROM (SELECT {{'id': 'x'}} AS key)"
+    with pytest.raises(duckdb.InvalidInputException, match="got a struct: select the field"):
+        answers(con, query % "key")
+    assert answers(con, query % "key.id") == answers(con, query % "'x'")

@@ -176,7 +176,7 @@ def pyarrow_columns() -> Iterator[ColumnWithValues]:
 def to_list(partitions: Any) -> list[int | None]:
     """Converts a result of `partition_batch` to a list, with `None` for "no partition"."""
     values = partitions.to_pylist() if isinstance(partitions, pa.Array) else list(partitions)
-    return [None if pd.isna(value) or value == -1 else value for value in values]
+    return [None if pd.isna(value) else value for value in values]
 
 
 def try_partition_batch(column: Any, key_format: Any) -> list[int | None] | None:
@@ -185,6 +185,12 @@ def try_partition_batch(column: Any, key_format: Any) -> list[int | None] | None
         return to_list(JAVA.partition_batch(column, key_format=key_format))
     except copartition.KeyTypeError:
         return None
+    except copartition.Error as error:
+        if error.code != "unassigned" or not isinstance(column, np.ndarray):
+            raise
+        # A NumPy result has no null, so this follows the error's advice.
+        keys = [None if pd.isna(key) else key for key in column.tolist()]
+        return to_list(JAVA.partition_batch(keys, key_format=key_format))
 
 
 def try_polars_expression(series: pl.Series, key_format: Any) -> list[Any] | None:

@@ -36,7 +36,7 @@ BYTES: dict[str, Callable[[Keys], Any]] = {
     "pyarrow slice": lambda keys: pa.array([b"x", None, *keys, b"y"], pa.binary())[2:-1],
     "pyarrow table": lambda keys: pa.table({"key": pa.array(keys, pa.binary())}),
     "pyarrow reader": lambda keys: pa.table({"key": pa.array(keys, pa.binary())}).to_reader(5),
-    "pyarrow struct": lambda keys: pa.array([{"key": key} for key in keys]),
+    "pyarrow batch": lambda keys: pa.record_batch({"key": pa.array(keys, pa.binary())}),
     "polars Binary": lambda keys: pl.Series(keys, dtype=pl.Binary),
     "polars frame": lambda keys: pl.DataFrame({"key": pl.Series(keys, dtype=pl.Binary)}),
     "polars chunks": lambda keys: pl.concat(
@@ -159,8 +159,11 @@ def test_a_result_is_a_column_of_the_same_library() -> None:
     assert java.partition_batch(table, column="key").equals(chunks)
     assert java.partition_batch(table.to_batches()[0], column="key").equals(array)
 
-    frame["of_duckdb"] = java.partition_batch(of_duckdb(pa.array(keys)), column="key")
-    assert frame["of_duckdb"].tolist() == [2, -1, 5]
+    column = java.partition_batch(of_duckdb(pa.array(keys)), column="key")
+    with pytest.raises(copartition.Error, match=r"pandas.array\(column.to_list\(\), dtype='Int32'"):
+        frame["of_duckdb"] = column
+    frame["of_duckdb"] = pd.array(column.to_list(), dtype="Int32")
+    assert frame["of_duckdb"].tolist() == [2, pd.NA, 5]
 
 
 def test_every_consumer_reads_the_result() -> None:
@@ -177,13 +180,42 @@ def test_every_consumer_reads_the_result() -> None:
     hashes = java.hash_batch(of_duckdb(pa.array(["21", None])))
     assert pa.array(hashes).type == pa.uint32()
     assert pa.array(hashes).to_pylist() == [3321034988, None]
-    numbers = placed.to_numpy()
-    assert (numbers.dtype, numbers.tolist()) == (np.int32, [2, -1, 5])
+    with pytest.raises(copartition.Error, match="NumPy has no null"):
+        placed.to_numpy()
+    keyed = java.partition_batch(of_duckdb(pa.array(["user-1", "user-3"])))
+    numbers = keyed.to_numpy()
+    assert (numbers.dtype, numbers.tolist()) == (np.int32, [2, 5])
     numbers[0] = 0
-    assert placed.to_list() == expected
+    assert keyed.to_list() == [2, 5]
     kept = pa.array(placed)
     del placed
     assert kept.to_pylist() == expected
+
+
+STRUCTS: dict[str, Callable[[pa.Array], Any]] = {
+    "pyarrow": lambda structs: structs,
+    "pyarrow chunks": lambda structs: pa.chunked_array([structs]),
+    "pyarrow table": lambda structs: pa.table({"key": structs}),
+    "pandas": lambda structs: pd.Series(structs, dtype=pd.ArrowDtype(structs.type)),
+    "pandas frame": lambda structs: pa.table({"key": structs}).to_pandas(types_mapper=pd.ArrowDtype),
+    "polars": pl.Series,
+    "arro3": arro3.core.Array.from_arrow,
+    "DuckDB": of_duckdb,
+}
+
+
+@pytest.mark.parametrize("producer", STRUCTS)
+def test_a_struct_with_one_field_is_refused(producer: str) -> None:
+    java = copartition.Partitioner("java", 6)
+    structs = pa.array([{"id": "user-1"}, {"id": "user-3"}])
+    for call in (java.partition_batch, java.hash_batch, java.count_batch):
+        with pytest.raises(copartition.KeyTypeError, match="got a struct: select the field"):
+            call(STRUCTS[producer](structs))
+    with pytest.raises(copartition.KeyTypeError):
+        copartition.spread(STRUCTS[producer](structs), 6)
+
+    assert listed(java.partition_batch(structs.field("id"))) == [2, 5]
+    assert listed(java.partition_batch(structs, column="id")) == [2, 5]
 
 
 def test_the_analysis_takes_the_columns_of_every_producer() -> None:

@@ -22,6 +22,8 @@ pub(crate) struct ArrayReader {
     schema: ArrowSchema,
     source: ArraySource,
     is_from_polars: bool,
+    /// Whether the object is known to be one column, and not a table.
+    is_column: bool,
 }
 
 enum ArraySource {
@@ -61,7 +63,8 @@ impl ArrayReader {
         let schema = take_from_capsule(&pair.get_item(0)?)?;
         let array = take_from_capsule(&pair.get_item(1)?)?;
         let is_from_polars = is_from_polars(producer)?;
-        Ok(Self { schema, source: ArraySource::Single(Some(array)), is_from_polars })
+        let is_column = is_column(producer)?;
+        Ok(Self { schema, source: ArraySource::Single(Some(array)), is_from_polars, is_column })
     }
 
     /// Imports the stream that `producer` has exported, and fetches its schema.
@@ -72,11 +75,12 @@ impl ArrayReader {
         let py = producer.py();
         let mut stream: ArrowArrayStream = take_from_capsule(capsule)?;
         let is_from_polars = is_from_polars(producer)?;
+        let is_column = is_column(producer)?;
 
         // Release the GIL: the producer may run a query on other threads that need it.
         let result = py.detach(move || {
             let schema = stream.schema()?;
-            Ok(Self { schema, source: ArraySource::Stream(stream), is_from_polars })
+            Ok(Self { schema, source: ArraySource::Stream(stream), is_from_polars, is_column })
         });
         result.map_err(|error| to_py_err(py, &error))
     }
@@ -87,7 +91,11 @@ impl ArrayReader {
         column: Option<&str>,
         name: &str,
     ) -> Result<ColumnType, copartition::Error> {
-        let column_type = ColumnType::from_schema(&self.schema, column, name)?;
+        let column_type = if self.is_column && column.is_none() {
+            ColumnType::from_field(&self.schema, name)?
+        } else {
+            ColumnType::from_schema(&self.schema, column, name)?
+        };
         if self.is_from_polars {
             return column_type.reject_polars_objects(name);
         }
@@ -107,6 +115,25 @@ impl ArrayReader {
 fn is_from_polars(object: &Bound<'_, PyAny>) -> PyResult<bool> {
     for class in object.get_type().mro() {
         if class.cast::<PyType>()?.module()?.to_str()?.starts_with("polars.") {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Returns whether an object is a single column of pandas, Polars, pyarrow or arro3.
+///
+/// Arrow exports a column of structs and a table in the same way, so only the class tells them
+/// apart. For example, `pyarrow.StructArray` is a column, and `pyarrow.RecordBatch` is not.
+fn is_column(object: &Bound<'_, PyAny>) -> PyResult<bool> {
+    for class in object.get_type().mro() {
+        let class = class.cast::<PyType>()?;
+        if !matches!(class.name()?.to_str()?, "Array" | "ChunkedArray" | "Series") {
+            continue;
+        }
+        let module = class.module()?;
+        let package = module.to_str()?.split('.').next();
+        if matches!(package, Some("arro3" | "pandas" | "polars" | "pyarrow")) {
             return Ok(true);
         }
     }

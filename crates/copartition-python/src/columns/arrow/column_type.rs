@@ -231,6 +231,9 @@ fn unsupported_format_error(format: &str, name: &str) -> Error {
     let is_float = matches!(format, "e" | "f" | "g");
     let actual = if is_float {
         format!("floats{FLOAT_COLUMN_HINT}")
+    } else if format == STRUCT_FORMAT {
+        "a struct: select the field that is the key, or serialize the struct as the producer does"
+            .into()
     } else {
         format!("one of Arrow format {format:?}: cast it to the type that the producer sends")
     };
