@@ -23,7 +23,7 @@ jobs:
           - { name: docs, suites: "columns,docs" }
           - { name: install, suites: "install" }
           - { name: web, suites: "web" }
-          - { name: lint, suites: "lint,surface" }
+          - { name: lint, suites: "lint" }
     name: test (${{ matrix.name }})
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

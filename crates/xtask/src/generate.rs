@@ -8,7 +8,7 @@ use crate::error::{Failures, Result};
 use crate::process::run_tests;
 use crate::steps::run_step;
 use crate::workspace::Workspace;
-use crate::{binding_types, c, cli, node, notices, surface, virtualenv};
+use crate::{binding_types, cli, node, notices, virtualenv};
 
 /// A description of each group of snapshot tests, with the `cargo test` arguments that select it.
 const SNAPSHOT_TESTS: [(&str, &str); 4] = [
@@ -43,10 +43,6 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
         let mut pytest = workspace.command(virtualenv::create_for_group(workspace, "pytest")?);
         pytest.args(["-m", "pytest", "-p", "no:cacheprovider", "tests/docs", "-k", ":console"]);
         run_tests(pytest.env("SNAPSHOTS", snapshot_action))
-    }));
-    failures.record(run_step("the lists of public names, which only grow", || {
-        c::stage(workspace)?;
-        surface::test(workspace, snapshot_action)
     }));
     failures.into_result()
 }

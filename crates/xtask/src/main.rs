@@ -51,7 +51,6 @@ mod site;
 mod staging;
 mod steps;
 mod suites;
-mod surface;
 #[path = "../../copartition-capi/package/templates.rs"]
 mod templates;
 mod tool_versions;

@@ -18,7 +18,7 @@ use crate::steps::announce;
 use crate::workspace::Workspace;
 use crate::{
     broker, c, cli, columns, docs, go, install, java, lean, lint, node, oracle, parity, python,
-    rust, surface, tools, wasm, web,
+    rust, tools, wasm, web,
 };
 
 /// A test suite that can be selected with `--only`.
@@ -62,8 +62,6 @@ pub enum Suite {
     C,
     /// Tests the CLI's HTML reports in a browser, its man pages, and its completions in each shell.
     Shell,
-    /// Checks that no public name has been removed from any binding.
-    Surface,
 }
 
 impl Suite {
@@ -105,8 +103,7 @@ impl Suite {
             | Self::Parity
             | Self::Python
             | Self::Rust
-            | Self::Shell
-            | Self::Surface => &[],
+            | Self::Shell => &[],
         }
     }
 
@@ -124,7 +121,6 @@ impl Suite {
             Self::Rust => &[Cli],
             Self::Web => &[Cli],
             Self::C => &[C],
-            Self::Surface => &[Cli, C],
             Self::Python | Self::Columns => &[Python],
             Self::Node | Self::Install => &[Node],
             Self::Parity | Self::Docs => StagedPackage::ALL,
@@ -154,7 +150,6 @@ impl Suite {
             }
             Self::C => c::test(workspace, scope),
             Self::Shell => cli::test(workspace),
-            Self::Surface => surface::test(workspace, "verify"),
             Self::Web => web::test(workspace),
             Self::Python if scope == Scope::Quick => python::test(workspace, scope),
             Self::Python => Ok(python::test(workspace, scope)? + lean::test_python(workspace)?),

@@ -34,8 +34,6 @@ fn section(shape: &Shape) -> String {
 }
 
 /// Describes a field's type in words, with a link if it is another shape.
-///
-/// `tests/surface/lists/json.txt` records these words, so changing one fails the `surface` suite.
 fn describe_type(field_type: &FieldType) -> String {
     match field_type {
         FieldType::String => "text".into(),

@@ -13,6 +13,7 @@ import time
 import urllib.request
 import uuid
 from contextlib import contextmanager
+from pathlib import Path
 
 import kafka_broker
 import pytest
@@ -35,7 +36,7 @@ from waiting import wait_until
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 # The promise: a finding comes within 10 seconds. The machine may be slow.
 SECONDS = 30
-METRICS = kafka_broker.TARGET.parent / "tests/surface/lists/metrics.txt"
+METRICS = Path(__file__).with_name("metrics.txt")
 RECORDS = "copartition_records_total"
 
 
