@@ -30,26 +30,10 @@ impl LoginModule {
     }
 }
 
-/// What a slash or a quote means in an unquoted word.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Syntax {
-    /// As in Kafka's `JaasConfig`, a quote starts a string, and even one slash starts a comment.
-    Kafka,
-    /// Both are part of the word, as in `scope=api://a/b`, which Kafka rejects.
-    Lenient,
-}
-
-/// Parses the login module of a JAAS configuration. Returns `None` if the syntax is invalid.
-///
-/// Two forms that Kafka rejects are accepted for backward compatibility: [`Syntax::Lenient`], and
-/// several login modules, of which this function returns the first.
+/// Parses the login module of a JAAS configuration. Returns `None` if the syntax is invalid, or if
+/// there are several modules, which Kafka rejects too.
 pub(crate) fn parse_login_module(jaas_config: &str) -> Option<LoginModule> {
-    parse_with_syntax(jaas_config, Syntax::Kafka)
-        .or_else(|| parse_with_syntax(jaas_config, Syntax::Lenient))
-}
-
-fn parse_with_syntax(jaas_config: &str, syntax: Syntax) -> Option<LoginModule> {
-    let mut tokens = tokenize(jaas_config, syntax)?.into_iter();
+    let mut tokens = tokenize(jaas_config)?.into_iter();
     let class = tokens.next()?;
     let control_flag = tokens.next()?.to_ascii_lowercase();
     if !CONTROL_FLAGS.contains(&control_flag.as_str()) {
@@ -60,6 +44,9 @@ fn parse_with_syntax(jaas_config: &str, syntax: Syntax) -> Option<LoginModule> {
     loop {
         let name = tokens.next()?;
         if name == ";" {
+            if tokens.next().is_some() {
+                return None;
+            }
             keep_last_of_each_name(&mut options);
             return Some(LoginModule { class, options });
         }
@@ -80,18 +67,18 @@ fn keep_last_of_each_name(options: &mut Vec<(String, String)>) {
 
 /// Splits a JAAS configuration into tokens, and skips comments. Outside quotes, `=` and `;` are
 /// tokens of their own. Returns `None` if a quoted string does not end.
-fn tokenize(jaas_config: &str, syntax: Syntax) -> Option<Vec<String>> {
+fn tokenize(jaas_config: &str) -> Option<Vec<String>> {
     let mut tokens = Vec::new();
     let mut chars = jaas_config.chars().peekable();
     while let Some(first) = chars.next() {
         match first {
             _ if first.is_whitespace() => {}
-            '/' if chars.next_if_eq(&'/').is_some() => skip_line_comment(&mut chars),
             '/' if chars.next_if_eq(&'*').is_some() => skip_block_comment(&mut chars),
-            '/' if syntax == Syntax::Kafka => skip_line_comment(&mut chars),
+            // As in Kafka's `JaasConfig`, even one slash starts a comment.
+            '/' => skip_line_comment(&mut chars),
             '=' | ';' => tokens.push(first.to_string()),
             '"' | '\'' => tokens.push(read_quoted_string(first, &mut chars)?),
-            _ => tokens.push(read_bare_word(first, &mut chars, syntax)),
+            _ => tokens.push(read_bare_word(first, &mut chars)),
         }
     }
     Some(tokens)
@@ -130,12 +117,8 @@ fn read_quoted_string(quote: char, chars: &mut Peekable<Chars<'_>>) -> Option<St
 }
 
 /// Reads an unquoted word that starts with `first`.
-fn read_bare_word(first: char, chars: &mut Peekable<Chars<'_>>, syntax: Syntax) -> String {
-    let is_delimiter = |c: &char| match c {
-        '=' | ';' => true,
-        '/' | '"' | '\'' => syntax == Syntax::Kafka,
-        _ => c.is_whitespace(),
-    };
+fn read_bare_word(first: char, chars: &mut Peekable<Chars<'_>>) -> String {
+    let is_delimiter = |c: &char| matches!(c, '=' | ';' | '/' | '"' | '\'') || c.is_whitespace();
     let mut word = first.to_string();
     while let Some(c) = chars.next_if(|c| !is_delimiter(c)) {
         word.push(c);
@@ -173,10 +156,9 @@ mod tests {
     }
 
     #[test]
-    fn unquoted_slashes_and_further_modules_are_accepted_unlike_in_kafka() {
-        for value in ["b/c", "/b/c", "https://h/p", "b/*c", "b'c"] {
-            assert_option(&format!("M required a={value};"), value);
+    fn unquoted_slashes_and_further_modules_are_refused_as_in_kafka() {
+        for value in ["b/c", "/b/c", "https://h/p", "b/*c", "b'c", "b; N required a=c"] {
+            assert!(parse_login_module(&format!("M required a={value};")).is_none(), "{value}");
         }
-        assert_option("M required a=b; N required a=c;", "b");
     }
 }

@@ -44,7 +44,7 @@ pub(crate) fn translate_jaas_config(jaas_config: &str) -> Result<Settings, Error
     let Some(module) = parse_login_module(jaas_config) else {
         return Err(Error::new(
             "sasl.jaas.config must have the form `LOGIN_MODULE required name=\"value\" ...;`, \
-             including the final semicolon",
+             with one login module, quotes around each value, and the final semicolon",
         ));
     };
 
