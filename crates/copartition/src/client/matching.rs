@@ -185,16 +185,12 @@ fn find_best_row(
 
 /// Returns the first version in which `row` matches `target`, or `None` if all known versions do.
 fn first_matching_version(row: &'static Client, target: &Partitioner) -> Option<&'static str> {
-    // A non-default setting matches from the version that introduced it. A default with
-    // `accepts_older` is also only known to match from `since`, because no row describes the
-    // versions before that.
-    if !row.default || row.accepts_older {
-        return row.since;
-    }
-
-    // For a default, the version only matters if the previous default did not match.
-    let previous_default = row.earlier_default()?.partitioner()?;
-    if distance(previous_default, target).is_none() { row.since } else { None }
+    // A default matches in earlier versions too, if the previous default did. Any other row matches
+    // from its first version.
+    let previous_default = row.earlier_default().and_then(Client::partitioner);
+    let matched_before =
+        previous_default.is_some_and(|previous| distance(previous, target).is_some());
+    if row.default && matched_before { None } else { row.since }
 }
 
 /// Scores how much two partitioners differ in their hashed input and their handling of empty and

@@ -89,9 +89,6 @@ pub struct Client {
     pub checked: Option<(&'static str, &'static str)>,
     /// The row's position in [`CLIENTS`].
     index: u16,
-    /// Whether versions before `since` also resolve to this row, with a warning, if no other row
-    /// covers them. Without this flag, such a version is an error.
-    accepts_older: bool,
     /// Whether `checked` is `None` because the code has no releases or its release is not known,
     /// and not because the row is incomplete.
     #[doc(hidden)]
@@ -303,8 +300,7 @@ pub struct Resolved {
 /// leading `v` and a trailing label are ignored.
 ///
 /// A version that is in a row's range but was not checked, such as a future release, gets that row
-/// and a [`VersionNote`]. A version outside all ranges is an error, except that some rows also
-/// accept older versions, again with a note.
+/// and a [`VersionNote`]. A version outside all ranges is an error.
 ///
 /// A client can also be named by its package, such as `confluent-kafka-python`,
 /// `@platformatic/kafka` or `IBM/sarama`. Client names are case-insensitive, and `_` equals `-`.
@@ -436,11 +432,7 @@ fn find_client_row(name: &ClientName<'_>) -> Option<&'static Client> {
     if version.is_some_and(|version| version::numeric_part(version).is_none()) {
         return None;
     }
-    // Prefer a row that covers the version, and fall back to one that accepts older versions.
-    let candidates = || index::rows(client).filter(|row| row.matches_setting(setting));
-    candidates().find(|row| row.covers_version(version)).or_else(|| {
-        candidates().find(|row| row.accepts_older && is_within(version, None, row.until))
-    })
+    index::rows(client).find(|row| row.matches_setting(setting) && row.covers_version(version))
 }
 
 /// Splits `client[@version][:setting]` into a normalized client, version and setting. For example,

@@ -26,7 +26,6 @@ impl Row {
             known: Known::Read { source: "", why: "" },
             checked: None,
             index: 0,
-            accepts_older: false,
             is_without_versions: false,
             is_long_ago: false,
         };
@@ -55,13 +54,6 @@ impl Row {
     pub(super) const fn since(mut self, version: &'static str) -> Self {
         self.client.since = Some(version);
         self
-    }
-
-    /// Like [`since`](Self::since), but older versions still resolve to this row, with a warning.
-    /// Use it if no row describes them and a release of this project already accepted them.
-    pub(super) const fn since_accepting_older(mut self, version: &'static str) -> Self {
-        self.client.accepts_older = true;
-        self.since(version)
     }
 
     /// Sets the first version that the row no longer describes, which also retires the row.

@@ -235,7 +235,7 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("partition_routing")
         .setting(Setting::described("the SMT PartitionRouting over one text field"))
         .partitioner("debezium:partition_routing")
-        .since_accepting_older("2.2.0")
+        .since("2.2.0")
         .checked("2.3.0"..="3.6.0")
         .run("debezium-core 2.7.4, 3.4.3"),
     Row::client("debezium")
@@ -246,7 +246,7 @@ pub(super) const ROWS: &[Row] = &[
                 .prerequisite(&Setting::described("PartitionRouting")),
         )
         .partitioner("debezium:partition_routing_murmur")
-        .since_accepting_older("2.3.0")
+        .since("2.3.0")
         .checked("2.3.0"..="3.6.0")
         .run("debezium-core 2.7.4, 3.4.3"),
     Row::client("mirrormaker")
@@ -285,7 +285,7 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("no_key_expression")
         .setting(Setting::named("partitionKeyExpression").unset())
         .partitioner("java")
-        .since_accepting_older("1.1.0")
+        .since("1.1.0")
         .checked("1.1.0"..="5.0.0")
         .read("spring-cloud/spring-cloud-stream 472a0faec KafkaMessageChannelBinder", DELEGATES_TO_JAVA),
     Row::client("spring-kafka")
@@ -555,7 +555,7 @@ pub(super) const ROWS: &[Row] = &[
                 .remark(Remark::AfterComma("String keys")),
         )
         .partitioner("scala-producer")
-        .since_accepting_older("0.8.2")
+        .since("0.8.2")
         .default()
         .retired()
         .checked("0.8.2.0"..="1.1.1")
@@ -575,7 +575,7 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("byte_array")
         .setting(Setting::named("partitioner.class").value("kafka.producer.ByteArrayPartitioner"))
         .partitioner("scala-producer:byte_array")
-        .since_accepting_older("0.8.2")
+        .since("0.8.2")
         .retired()
         .checked("0.8.2.0"..="1.1.1")
         .run("kafka_2.11 0.8.2.2"),
@@ -1133,7 +1133,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME: VALUE"),
         )
         .partitioner("rdkafka-ruby:partition_key")
-        .since_accepting_older("0.8.0")
+        .since("0.8.0")
         .checked("0.8.0"..="0.29.0")
         .read("karafka/rdkafka-ruby 81be258f, lib/rdkafka/bindings.rb", SETS_PARTITION_ITSELF),
     Row::client("rdkafka-ruby")
@@ -1244,7 +1244,7 @@ pub(super) const ROWS: &[Row] = &[
                 .location(Location::Other("producer_extra_config")),
         )
         .partitioner("librdkafka:murmur2")
-        .since_accepting_older("2.0.0")
+        .since("2.0.0")
         .default()
         .checked("2.3.0"..="3.28.1")
         .run("quixstreams 3.28.1"),
@@ -1257,7 +1257,7 @@ pub(super) const ROWS: &[Row] = &[
                 .location(Location::Other("producer_extra_config")),
         )
         .partitioner("librdkafka:murmur2_random")
-        .since_accepting_older("2.6.0")
+        .since("2.6.0")
         .checked("2.6.0"..="3.28.1")
         .run("quixstreams 3.28.1"),
     Row::client("quixstreams")
@@ -1399,7 +1399,7 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_CRC32),
         )
         .partitioner("sarama:custom_crc32")
-        .since_accepting_older("1.12.0")
+        .since("1.12.0")
         .checked("1.12.0"..="1.62.0")
         .run("IBM/sarama 1.61.1"),
     Row::client("sarama")
@@ -1411,7 +1411,7 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_CRC32),
         )
         .partitioner("sarama:custom_crc32_abs_first")
-        .since_accepting_older("1.18.0")
+        .since("1.18.0")
         .checked("1.18.0"..="1.62.0")
         .run("IBM/sarama 1.61.1"),
     Row::client("sarama")
@@ -1422,7 +1422,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME = VALUE"),
         )
         .partitioner("sarama:custom_hash_unsigned")
-        .since_accepting_older("1.41.0")
+        .since("1.41.0")
         .checked("1.41.0"..="1.62.0")
         .run("IBM/sarama 1.61.1"),
     Row::client("sarama")
@@ -1787,7 +1787,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go:round_robin")
-        .since_accepting_older("0.10.2")
+        .since("0.10.2")
         .checked("0.10.2"..="1.22.4")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
@@ -1798,7 +1798,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go:least_backup")
-        .since_accepting_older("0.10.1")
+        .since("0.10.1")
         .checked("0.10.1"..="1.22.4")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
@@ -1809,7 +1809,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go:manual")
-        .since_accepting_older("0.8.1")
+        .since("0.8.1")
         .checked("0.8.1"..="1.22.4")
         .read("twmb/franz-go 1.22.3 pkg/kgo/partitioner.go", SETS_PARTITION_ITSELF),
     Row::client("rpk")
@@ -1958,7 +1958,7 @@ pub(super) const ROWS: &[Row] = &[
                 .prerequisite(&Setting::described("output kafka")),
         )
         .partitioner("redpanda-connect:murmur2_hash")
-        .since_accepting_older("3.7.0")
+        .since("3.7.0")
         .checked("3.7.0"..="4.106.0")
         .run("benthos 4.27.0"),
     Row::client("redpanda-connect")
@@ -1981,7 +1981,7 @@ pub(super) const ROWS: &[Row] = &[
                 .prerequisite(&Setting::described("output kafka_franz")),
         )
         .partitioner("franz-go")
-        .since_accepting_older("3.61.0")
+        .since("3.61.0")
         .retired()
         .checked("3.61.0"..="4.106.0")
         .run("benthos 4.27.0"),
@@ -2107,7 +2107,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME: VALUE"),
         )
         .partitioner("no-kafka:hash_crc32")
-        .since_accepting_older("3.0.1")
+        .since("3.0.1")
         .retired()
         .checked("3.0.1"..="3.4.3")
         .run("no-kafka 3.4.3"),
@@ -2122,7 +2122,7 @@ pub(super) const ROWS: &[Row] = &[
     Row::client("kafka-ts")
         .setting(Setting::code("defaultPartitioner"))
         .partitioner("kafka-ts")
-        .since_accepting_older("1.4.0")
+        .since("1.4.0")
         .default()
         .checked("1.4.0"..="1.5.0")
         .run("kafka-ts 1.5.0"),
@@ -2188,7 +2188,7 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations("from pykafka.partitioners import HashingPartitioner"),
         )
         .partitioner("pykafka:hashing")
-        .since_accepting_older("2.2.0")
+        .since("2.2.0")
         .retired()
         .checked("2.2.0"..="2.8.0")
         .run("pykafka 2.8.0"),
@@ -2235,7 +2235,7 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("murmur2")
         .setting(Setting::named("partitioner_hash_function").value("murmur2").syntax("NAME VALUE"))
         .partitioner("ruby-kafka:murmur2")
-        .since_accepting_older("0.17.0")
+        .since("0.17.0")
         .checked("0.17.0"..="0.19.7")
         .read("fluent/fluent-plugin-kafka 0.19.7 out_kafka2.rb", DELEGATES_TO_TESTED_CLIENT),
     Row::client("fluentd")
@@ -2320,14 +2320,14 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("random")
         .setting(Setting::named("Partition").value("random").syntax("NAME = VALUE"))
         .partitioner("brod:random")
-        .since_accepting_older("3.7.1")
+        .since("3.7.1")
         .checked("3.7.1"..="4.6.2")
         .read("kafka4beam/brod 33075eb", RULE_TESTED_ELSEWHERE),
     Row::client("brod")
         .short_name("hash")
         .setting(Setting::named("Partition").value("hash").syntax("NAME = VALUE"))
         .partitioner("brod:hash")
-        .since_accepting_older("3.7.1")
+        .since("3.7.1")
         .checked("3.7.1"..="4.6.2")
         .run("erlang:phash2 on OTP 25, as brod 4.6.2 calls it"),
     Row::client("kafka_ex")
@@ -2373,7 +2373,7 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("md5")
         .setting(Setting::named("partition_strategy").value(":md5").syntax("NAME: VALUE"))
         .partitioner("kaffe")
-        .since_accepting_older("0.5.0")
+        .since("0.5.0")
         .default()
         .checked("0.5.0"..="2.2.0")
         .read("spreedly/kaffe 1e0facb", RULE_TESTED_ELSEWHERE),

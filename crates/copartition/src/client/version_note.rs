@@ -43,8 +43,6 @@ enum VersionWarning {
     NotChecked,
     /// The version belongs to the successor of Python's confluent-kafka, which shares only its name.
     WithoutLibrdkafka,
-    /// The version is older than the row, and no row describes it.
-    TooOld,
     /// The version is partial, and also includes releases that this earlier row describes.
     Ambiguous(&'static Client),
     /// The version belongs to a framework that is built on the client, not to the client itself.
@@ -114,9 +112,6 @@ impl VersionWarning {
         if row.name == "confluent-kafka" && version::is_within(Some(version), Some("3"), None) {
             return Some(Self::WithoutLibrdkafka);
         }
-        if !version::is_within(Some(version), row.since, None) {
-            return Some(Self::TooOld);
-        }
 
         // A partial version is ambiguous if the placement of keys changed within its releases.
         // Policies are compared by name, because `Keyed` does not implement `PartialEq`.
@@ -150,11 +145,6 @@ impl VersionWarning {
                 f,
                 "this version of {name} was not checked, and is planned without librdkafka: it may ignore the \
                  settings, which are only for version 2"
-            )?,
-            Self::TooOld => write!(
-                f,
-                "{name} does this only from {} on, and this version may put keys on other partitions",
-                row.since.unwrap_or_default()
             )?,
             Self::Ambiguous(earlier) => write!(
                 f,
