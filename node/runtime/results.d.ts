@@ -294,14 +294,6 @@ export interface Spread {
   readonly perPartition: PartitionLoad[];
   /** The keys with the most records, in descending order of records. */
   readonly hotKeys: HotKey[];
-  /** @deprecated Use `hashChance`. */
-  readonly hashLuck: HashChance | null;
-  /** @deprecated Use `nullKeyRecords`. */
-  readonly missingKeyRecords: number;
-  /** @deprecated Use `resolvedTo`. */
-  readonly takenFor: string | null;
-  /** @deprecated Use `unassignedRecords`. */
-  readonly unkeyedRecords: number;
 }
 
 /** What kind of explanation was found for the partitions of a topic's keys. */
@@ -800,8 +792,6 @@ export interface Identified {
    * absent.
    */
   readonly tool?: Tool | null;
-  /** @deprecated Use `nullKeyRecords`. */
-  readonly missingKeyRecords: number;
 }
 
 /** The records of a split key on one partition. */
@@ -916,8 +906,6 @@ export interface SplitKeys {
    * `undecided_keys` are estimated; otherwise absent.
    */
   readonly splitSampled?: boolean;
-  /** @deprecated Use `nullKeyRecords`. */
-  readonly missingKeyRecords: number;
 }
 
 /** A record on a wrong partition. */
@@ -1108,10 +1096,6 @@ export interface Verified {
    * many keys; otherwise absent.
    */
   readonly wrongRecordsPartial?: boolean;
-  /** @deprecated Use `resolvedTo`. */
-  readonly takenFor: string | null;
-  /** @deprecated Use `unassignedRecords`. */
-  readonly unkeyedRecords: number;
 }
 
 /** A key that was made for a partition. */
@@ -1180,8 +1164,6 @@ export interface ComparedTopic {
   readonly findings: TopicFinding[];
   /** True if `keys` is an estimate, because there were too many keys; otherwise absent. */
   readonly keysEstimated?: boolean;
-  /** @deprecated Use `nullKeyRecords`. */
-  readonly missingKeyRecords: number;
 }
 
 /** The verdict of a comparison. */
@@ -1314,8 +1296,6 @@ export interface PlanSide {
    * name does not say which back end the tool uses. Null if there is no such warning.
    */
   readonly versionNote: string | null;
-  /** @deprecated Use `resolvedTo`. */
-  readonly takenFor: string | null;
 }
 
 /** A partitioner's policy for null keys or for empty keys, and the outcome of that policy. */
@@ -1456,12 +1436,6 @@ export interface Plan {
    * flows and the list of moved keys describe the sample.
    */
   readonly sampled?: boolean;
-  /** @deprecated Use `checklists`. */
-  readonly checklist: string[];
-  /** @deprecated Use `nullKey`. */
-  readonly missingKey: Policies;
-  /** @deprecated Use `nullKeyRecords`. */
-  readonly missingKeyRecords?: number;
 }
 
 /** The rating of a candidate key. */
@@ -1633,8 +1607,6 @@ export interface ClientLikeness {
    * already matches, or if custom code cannot make it match.
    */
   readonly hook: string | null;
-  /** @deprecated Use `sameNullKey`. */
-  readonly sameMissingKey: boolean;
 }
 
 /** One of several producers in a configuration. */
@@ -1709,10 +1681,6 @@ export interface CheckedConfig {
    * that are unrelated to Kafka.
    */
   readonly otherServices: string[];
-  /** @deprecated Use `nullKey`. */
-  readonly missingKey: string | null;
-  /** @deprecated Use `resolvedTo`. */
-  readonly takenFor: string | null;
 }
 
 /** What one partitioner does with the key. */
@@ -1747,8 +1715,6 @@ export interface PartitionerAnswer {
    * Whether the partition is valid only if the key is that other input, such as a database name.
    */
   readonly isAssumed: boolean;
-  /** @deprecated Use `nullKey`. */
-  readonly missingKey: string;
 }
 
 /** Two rules that give every key the same partition with this partition count. */
@@ -1790,21 +1756,3 @@ export interface Explanation {
    */
   readonly keyHex?: string | null;
 }
-
-/** @deprecated Use `CheckedConfig`. */
-export type Diagnosed = CheckedConfig
-
-/** @deprecated Use `HashChance`. */
-export type HashLuck = HashChance
-
-/** @deprecated Use `Plan`. */
-export type Moved = Plan
-
-/** @deprecated Use `PlanSide`. */
-export type MovedSide = PlanSide
-
-/** @deprecated Use `Spread`. */
-export type SpreadOut = Spread
-
-/** @deprecated Use `Identification`. */
-export type WhoPlaced = Identification

@@ -78,7 +78,6 @@ mod answer;
 mod arguments;
 mod clients;
 pub mod defaults;
-pub mod deprecated;
 mod digest;
 mod forms;
 mod health;
@@ -189,7 +188,3 @@ pub use report::{InputContext, KeyOrigin, ScriptLogin, TopicConfig, TopicSetting
 pub use schemas::schemas;
 pub use secret::{Secret, may_be_base64_fragment};
 pub use status::Status;
-
-/// The earlier name of [`TopicToCompare`].
-#[deprecated(note = "use TopicToCompare")]
-pub type Topic = TopicToCompare;

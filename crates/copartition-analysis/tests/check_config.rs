@@ -291,22 +291,18 @@ fn a_drop_in_that_ignores_keys_is_not_advised_once_it_is_installed() -> TestResu
 }
 
 #[test]
-fn check_config_understands_the_lines_that_earlier_releases_printed() -> TestResult {
-    for (client, module) in
-        [("node-rdkafka", "node-rdkafka"), ("confluent-kafka-javascript", "confluent")]
-    {
-        let import = format!("import {{ partitioned }} from 'copartition/{module}'");
-        let call = "partitioned(producer, 'sarama:hash')";
-        for code in [
-            format!("{import}\nproducer = {call}"),
-            format!("producer = require('copartition/{module}').{call}"),
-        ] {
-            let checked = check_config(client, &code.lines().collect::<Vec<_>>())?;
-            assert_eq!(partitioner_name(&checked), "sarama:hash", "{code}");
-            let effects = setting_effects(&checked);
-            assert!(effects.iter().all(|(_, effect)| *effect == "used"), "{code}");
-        }
+fn unknown_code_that_loads_copartition_gives_no_verdict() -> TestResult {
+    for code in [
+        "producer = require('copartition/node-rdkafka').wrap(producer, 'java')",
+        r#"p = require("copartition/node-rdkafka").wrap(p, "java")"#,
+        "import { wrap } from 'copartition/node-rdkafka'\nproducer = wrap(producer, 'java')",
+    ] {
+        let checked = check_config("node-rdkafka", &code.lines().collect::<Vec<_>>())?;
+        assert_eq!(checked.partitioner, None, "{code}");
     }
+
+    let path = check_config("node-rdkafka", &["ssl.ca.location=/opt/copartition/ca.pem"])?;
+    assert_eq!(partitioner_name(&path), "librdkafka:consistent_random");
     Ok(())
 }
 
@@ -333,7 +329,6 @@ fn check_config_understands_the_drop_in_line() -> TestResult {
     assert_eq!(checked_count, 80);
 
     for (client, call) in [
-        ("node-rdkafka", "require('copartition/node-rdkafka').partitioned(producer, 'java')"),
         ("node-rdkafka", "require('copartition/node-rdkafka').setPartitioner(producer, 'java')"),
         ("rdkafka", r#"copartition_rdkafka::Partitioner::named("java", "client")?"#),
     ] {

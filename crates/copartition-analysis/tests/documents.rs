@@ -454,24 +454,12 @@ mod schema {
 
     use super::{KeyDisplay, REDACTED, TestResult, all_documents};
 
-    /// Each deprecated field with its replacement. The schemas omit the deprecated fields, so such
-    /// a field is accepted only beside its replacement.
-    const DEPRECATED_FIELDS: [(&str, &str); 7] = [
-        ("checklist", "checklists"),
-        ("hash_luck", "hash_chance"),
-        ("missing_key", "null_key"),
-        ("missing_key_records", "null_key_records"),
-        ("same_missing_key", "same_null_key"),
-        ("taken_for", "resolved_to"),
-        ("unkeyed_records", "unassigned_records"),
-    ];
-
     /// How many values were validated against each definition in `$defs`, by the definition's name.
     type DefinitionUses = BTreeMap<String, usize>;
 
     /// Validates `value` against `schema`, resolving references in `root` and counting them in
-    /// `uses`. A missing required field is an error. So is an unlisted one, unless it is deprecated
-    /// or matches `additionalProperties`.
+    /// `uses`. A missing required field is an error. So is an unlisted one, unless it matches
+    /// `additionalProperties`.
     fn validate(
         value: &Value,
         schema: &Value,
@@ -527,11 +515,6 @@ mod schema {
         let no_fields = Map::new();
         let fields = value.as_object().unwrap_or(&no_fields);
         for (name, field) in fields {
-            if DEPRECATED_FIELDS.iter().any(|(deprecated, replacement)| {
-                deprecated == name && fields.contains_key(*replacement)
-            }) {
-                continue;
-            }
             let property = schema["properties"].get(name);
             let expected = property.unwrap_or(&schema["additionalProperties"]);
             validate(field, expected, root, uses).map_err(|error| format!("{name}: {error}"))?;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 /// The top-level modules, lowest layer first, separated by spaces. A module may import only from
 /// itself and from earlier modules.
 const LAYERS: &str = "digest sampling limits names order secret status invisible error defaults \
-                      arguments key records report answer deprecated analysis clients observed \
+                      arguments key records report answer analysis clients observed \
                       forms inference health advice questions schemas lib";
 
 /// Returns the position of `module` in [`LAYERS`], or an error if the module is not listed.

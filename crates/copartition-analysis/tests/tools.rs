@@ -185,7 +185,6 @@ fn check_config_reads_each_tool_in_its_own_syntax() {
             "kafkajs@1",
         ),
         ("nestjs", &["options.client.createPartitioner=Partitioners.LegacyPartitioner"], "kafkajs"),
-        ("otel", &["record_partitioner: sticky_key, hasher: murmur2"], "otel:murmur2"),
         ("otel", &["record_partitioner: {round_robin: {}}"], ""),
         (
             "strimzi-kafka-bridge",

@@ -309,10 +309,6 @@ impl BasicReportArgs {
     pub(crate) fn format(&self) -> OutputFormat {
         self.format.format
     }
-
-    pub(crate) fn set_format(&mut self, format: OutputFormat) {
-        self.format.format = format;
-    }
 }
 
 /// The flags that control how keys appear in the output.

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use clap::builder::styling::Styles;
 use clap::{Parser, Subcommand};
 
-use crate::args::{BasicReportArgs, KeyDisplayArgs};
+use crate::args::KeyDisplayArgs;
 use crate::check_config::CheckConfigArgs;
 use crate::choose_key::ChooseKeyArgs;
 use crate::clients::ClientsArgs;
@@ -65,9 +65,6 @@ pub(crate) enum Command {
     Plan(PlanArgs),
     Group(GroupArgs),
     Clients(ClientsArgs),
-    // This command is deprecated. Only `deprecated::parse` creates it.
-    #[command(skip)]
-    Partitioners(BasicReportArgs),
     Settings(SettingsArgs),
     CheckConfig(CheckConfigArgs),
     Find(FindArgs),
@@ -127,7 +124,6 @@ impl Cli {
             | Command::ProbeKeys(_)
             | Command::Group(_)
             | Command::Clients(_)
-            | Command::Partitioners(_)
             | Command::Settings(_)
             | Command::CheckConfig(_)
             | Command::Completions(_)

@@ -26,9 +26,6 @@ pub(crate) struct CompareArgs {
     pub(crate) inputs: MultipleInputArgs,
     #[command(flatten)]
     pub(crate) report: ReportArgs,
-    /// The value of the deprecated flag `--most-keys`, which [`crate::deprecated::parse`] sets.
-    #[arg(skip)]
-    pub(crate) max_keys: Option<usize>,
 }
 
 pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
@@ -36,7 +33,6 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
     let options = CompareOptions {
         top: args.report.top,
         key_memory: Some(args.inputs.key_memory()),
-        max_keys: args.max_keys,
         key_display: args.report.display.to_key_display(),
     };
 

@@ -30,7 +30,6 @@ mod commands;
 mod compare;
 mod completions;
 mod csv_cell;
-mod deprecated;
 mod detached_value;
 mod error;
 mod explain;
@@ -106,7 +105,7 @@ pub fn run(argv: &[OsString], stdout: Box<dyn Write>, has_color: bool) -> ExitCo
     ExitCode::from(exit_code)
 }
 
-/// Returns the clap parser, which describes every command and flag that is not deprecated.
+/// Returns the clap parser, which describes every command and flag.
 pub fn parser() -> clap::Command {
     Cli::command()
 }
@@ -145,7 +144,6 @@ fn dispatch(command: &Command, output: &mut Output) -> CliResult {
         Command::Plan(args) => plan::run(args, output),
         Command::Group(args) => group::run(args, output),
         Command::Clients(args) => clients::run(args, output),
-        Command::Partitioners(args) => deprecated::run_partitioners(args, output),
         Command::Settings(args) => settings::run(args, output),
         Command::CheckConfig(args) => check_config::run(args, output),
         Command::Find(args) => find::run(args, output),

@@ -9,11 +9,10 @@ use std::process::ExitCode;
 
 use clap::builder::{Resettable, StyledStr};
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{ArgMatches, Args, Command, CommandFactory};
+use clap::{ArgMatches, Args, Command, CommandFactory, FromArgMatches};
 use copartition_analysis::escape_invisible;
 
 use crate::commands::Cli;
-use crate::deprecated;
 use crate::error::EXIT_ERROR;
 use crate::help;
 use crate::input::{InputArgs, LIVE_TOPIC_IDS, PROPERTY_IDS, has_default_broker};
@@ -59,7 +58,9 @@ fn parse_exactly(argv: &[OsString]) -> Result<(Cli, ArgMatches), clap::Error> {
     if argv.iter().any(|argument| argument.as_encoded_bytes().starts_with(b"--schema-registry")) {
         parser = parser.mut_subcommands(allow_properties_without_topic);
     }
-    deprecated::parse(parser, argv)
+    let matches = parser.try_get_matches_from_mut(argv)?;
+    let cli = Cli::from_arg_matches(&matches).map_err(|error| error.format(&mut parser))?;
+    Ok((cli, matches))
 }
 
 /// Changes `command` so that `-X` and `-F` neither require `-t` nor make `-n` optional.

@@ -28,9 +28,6 @@ pub(crate) struct SplitKeysArgs {
     pub(crate) input: InputArgs,
     #[command(flatten)]
     pub(crate) report: ReportArgs,
-    /// The value of the deprecated flag `--most-keys`, which [`crate::deprecated::parse`] sets.
-    #[arg(skip)]
-    pub(crate) max_keys: Option<usize>,
 }
 
 pub(crate) fn run(args: &SplitKeysArgs, output: &mut Output) -> CliResult {
@@ -38,7 +35,6 @@ pub(crate) fn run(args: &SplitKeysArgs, output: &mut Output) -> CliResult {
     let input = args.input.open()?;
     let options = SplitKeysOptions {
         key_memory: Some(args.input.key_memory()),
-        max_keys: args.max_keys,
         key_display: args.report.display.to_key_display(),
     };
 

@@ -1,7 +1,7 @@
 //! Notes about flags that a command accepts, but that have no effect beside its other arguments.
 //!
-//! They are not errors, because released scripts may pass them. If the records decide whether an
-//! option has an effect, the command's report says so instead.
+//! They are not errors, so that a script can pass the same flags to several commands. If the records
+//! decide whether an option has an effect, the command's report says so instead.
 
 use clap::ArgMatches;
 use clap::parser::ValueSource;

@@ -54,7 +54,6 @@ mod batch;
 mod client;
 #[doc(hidden)]
 pub mod column;
-mod deprecated;
 mod drop_in;
 mod error;
 mod group;
@@ -76,10 +75,6 @@ pub use client::{
 };
 #[doc(hidden)]
 pub use client::{parts as client_parts, setting, version};
-#[doc(hidden)]
-pub use deprecated::deprecated_policy;
-#[expect(deprecated, reason = "programs still import them")]
-pub use deprecated::{MissingKey, UNKEYED, Unkeyed, setting_declarations};
 pub use drop_in::{DropIn, Unassigned};
 pub use error::{Error, ErrorId};
 pub use group::{COORDINATOR_PARTITIONS, group_partition};

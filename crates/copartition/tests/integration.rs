@@ -4,7 +4,6 @@ mod assigner_traces;
 mod assigners;
 mod batches;
 mod candidates;
-mod deprecated;
 mod generated;
 mod kernels;
 mod key_bytes;

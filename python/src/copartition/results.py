@@ -33,7 +33,6 @@ __all__ = [
     "CountChange",
     "CountShare",
     "DecidingKey",
-    "Diagnosed",
     "DifferentKey",
     "Effect",
     "Explanation",
@@ -42,7 +41,6 @@ __all__ = [
     "Flow",
     "FullestPartition",
     "HashChance",
-    "HashLuck",
     "HotKey",
     "Identification",
     "Identified",
@@ -62,9 +60,7 @@ __all__ = [
     "LogSpan",
     "MadeFrom",
     "Mismatch",
-    "Moved",
     "MovedKey",
-    "MovedSide",
     "Part",
     "PartitionLoad",
     "PartitionerAnswer",
@@ -86,14 +82,12 @@ __all__ = [
     "SplitKey",
     "SplitKeys",
     "Spread",
-    "SpreadOut",
     "Tool",
     "TopicFinding",
     "TwoEncodings",
     "Upgrade",
     "Verdict",
     "Verified",
-    "WhoPlaced",
 ]
 
 
@@ -608,26 +602,6 @@ class Spread(Answer):
     def hot_keys(self) -> list[HotKey]:
         """The keys with the most records, in descending order of records."""
         return self._made(HotKey, "hot_keys")
-
-    @property
-    def hash_luck(self) -> HashChance | None:
-        """Deprecated: use `hash_chance`."""
-        return self._made(HashChance, "hash_luck")
-
-    @property
-    def missing_key_records(self) -> int:
-        """Deprecated: use `null_key_records`."""
-        return self._given["missing_key_records"]
-
-    @property
-    def taken_for(self) -> str | None:
-        """Deprecated: use `resolved_to`."""
-        return self._given["taken_for"]
-
-    @property
-    def unkeyed_records(self) -> int:
-        """Deprecated: use `unassigned_records`."""
-        return self._given["unkeyed_records"]
 
 
 Verdict: TypeAlias = Literal[
@@ -1411,11 +1385,6 @@ class Identified(Answer):
         """
         return self._made(Tool, "tool")
 
-    @property
-    def missing_key_records(self) -> int:
-        """Deprecated: use `null_key_records`."""
-        return self._given["missing_key_records"]
-
 
 class KeyPlace(Result):
     """The records of a split key on one partition."""
@@ -1604,11 +1573,6 @@ class SplitKeys(Answer):
         `undecided_keys` are estimated; otherwise absent.
         """
         return self._given.get("split_sampled")
-
-    @property
-    def missing_key_records(self) -> int:
-        """Deprecated: use `null_key_records`."""
-        return self._given["missing_key_records"]
 
 
 class Mismatch(Result):
@@ -1931,16 +1895,6 @@ class Verified(Answer):
         """
         return self._given.get("wrong_records_partial")
 
-    @property
-    def taken_for(self) -> str | None:
-        """Deprecated: use `resolved_to`."""
-        return self._given["taken_for"]
-
-    @property
-    def unkeyed_records(self) -> int:
-        """Deprecated: use `unassigned_records`."""
-        return self._given["unkeyed_records"]
-
 
 class KeyFor(Result):
     """A key that was made for a partition."""
@@ -2081,11 +2035,6 @@ class ComparedTopic(Result):
     def keys_estimated(self) -> bool | None:
         """True if `keys` is an estimate, because there were too many keys; otherwise absent."""
         return self._given.get("keys_estimated")
-
-    @property
-    def missing_key_records(self) -> int:
-        """Deprecated: use `null_key_records`."""
-        return self._given["missing_key_records"]
 
 
 CoPartitioned: TypeAlias = Literal[
@@ -2319,11 +2268,6 @@ class PlanSide(Result):
         its name does not say which back end the tool uses. Null if there is no such warning.
         """
         return self._given["version_note"]
-
-    @property
-    def taken_for(self) -> str | None:
-        """Deprecated: use `resolved_to`."""
-        return self._given["taken_for"]
 
 
 class PolicyMet(Result):
@@ -2576,21 +2520,6 @@ class Plan(Answer):
         moved_keys, the flows and the list of moved keys describe the sample.
         """
         return self._given.get("sampled")
-
-    @property
-    def checklist(self) -> list[str]:
-        """Deprecated: use `checklists`."""
-        return self._given["checklist"]
-
-    @property
-    def missing_key(self) -> Policies:
-        """Deprecated: use `null_key`."""
-        return self._made(Policies, "missing_key")
-
-    @property
-    def missing_key_records(self) -> int | None:
-        """Deprecated: use `null_key_records`."""
-        return self._given.get("missing_key_records")
 
 
 KeyVerdict: TypeAlias = Literal[
@@ -2873,11 +2802,6 @@ class ClientLikeness(Result):
         """
         return self._given["hook"]
 
-    @property
-    def same_missing_key(self) -> bool:
-        """Deprecated: use `same_null_key`."""
-        return self._given["same_missing_key"]
-
 
 class ProducerScope(Result):
     """One of several producers in a configuration."""
@@ -3025,16 +2949,6 @@ class CheckedConfig(Answer):
         """
         return self._given["other_services"]
 
-    @property
-    def missing_key(self) -> str | None:
-        """Deprecated: use `null_key`."""
-        return self._given["missing_key"]
-
-    @property
-    def taken_for(self) -> str | None:
-        """Deprecated: use `resolved_to`."""
-        return self._given["taken_for"]
-
 
 class PartitionerAnswer(Result):
     """What one partitioner does with the key."""
@@ -3099,11 +3013,6 @@ class PartitionerAnswer(Result):
         name.
         """
         return self._given["is_assumed"]
-
-    @property
-    def missing_key(self) -> str:
-        """Deprecated: use `null_key`."""
-        return self._given["missing_key"]
 
 
 class SameHere(Result):
@@ -3172,12 +3081,3 @@ class Explanation(Answer):
     def key_bytes(self) -> bytes | None:
         """The key's bytes; `None` for no key."""
         return None if self.key_hex is None else bytes.fromhex(self.key_hex)
-
-
-# These names are deprecated.
-Diagnosed = CheckedConfig
-HashLuck = HashChance
-Moved = Plan
-MovedSide = PlanSide
-SpreadOut = Spread
-WhoPlaced = Identification

@@ -1,7 +1,7 @@
 //! Functions for `#[serde(serialize_with)]` that serialize types of the core crate, which do not
 //! implement `Serialize`.
 
-use copartition::{HashedInput, Known, PartitionCount, Partitioner, Rule, Usage};
+use copartition::{Client, HashedInput, Known, PartitionCount, Partitioner, Rule, Usage};
 use serde::{Serialize, Serializer};
 
 /// Serializes a rule as its name, such as `"murmur2"`.
@@ -15,6 +15,15 @@ pub(crate) fn partitioner<S: Serializer>(
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(partitioner.name())
+}
+
+/// Serializes a client as text with its versions and its setting, and `None` as null.
+pub(crate) fn optional_client<S: Serializer>(
+    client: &Option<&Client>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    // Format into a string first: JSON-escaping the `Display` output piece by piece is slower.
+    client.map(ToString::to_string).serialize(serializer)
 }
 
 /// Serializes a partition count as an integer.

@@ -94,18 +94,6 @@ impl<'a> CsvTable<'a> {
         Self { header: header.into_iter().collect(), rows: Box::new(rows) }
     }
 
-    /// Appends columns, so that the existing columns keep their positions. `cells` yields the new
-    /// cells of each row.
-    pub(crate) fn with_columns<const N: usize>(
-        mut self,
-        names: [&'static str; N],
-        cells: impl Iterator<Item = [String; N]> + 'a,
-    ) -> Self {
-        self.header.extend(names);
-        let rows = self.rows.zip(cells).map(|(row, cells)| [row, cells.into()].concat());
-        Self::new(self.header, rows)
-    }
-
     /// Appends the column `name`, such as `topic_hex`, with the bytes of the column without that
     /// suffix (`topic`) in hexadecimal. User-supplied text is escaped when it is printed, so
     /// scripts need this column to get the exact bytes.

@@ -9,7 +9,6 @@ use serde::Serialize;
 
 use super::policy::describe_policy;
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION, as_json};
-use crate::deprecated;
 use crate::key::{Policy, describe_hashed_input, input_description};
 use crate::report::{Report, ReportBlock, Severity};
 
@@ -50,8 +49,6 @@ pub struct ClientSetting {
     /// How an empty key is placed, such as hashed.
     pub empty_key: Policy,
     /// How a null key is placed; with sticky, the client chooses the partition.
-    #[serde(flatten, serialize_with = "deprecated::null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Policy,
     /// What is hashed: key, or another input such as database.
     #[serde(serialize_with = "as_json::hashed_input")]
@@ -95,8 +92,6 @@ pub struct PartitionerNames {
     /// How an empty key is placed, such as hashed.
     pub empty_key: Policy,
     /// How a null key is placed; with sticky, the client chooses the partition.
-    #[serde(flatten, serialize_with = "deprecated::null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Policy,
     /// What is hashed: key, or another input such as database.
     #[serde(serialize_with = "as_json::hashed_input")]
@@ -295,6 +290,11 @@ impl AnalysisResult for Clients {
             "version",
             "source",
             "why_not_run",
+            "oldest_checked",
+            "newest_checked",
+            "numbering",
+            "hashed_input",
+            "input_setting",
         ];
         let rows = self.clients.iter().map(|row| {
             vec![
@@ -313,18 +313,13 @@ impl AnalysisResult for Clients {
                 CsvTable::optional_cell(row.version),
                 CsvTable::optional_cell(row.source),
                 CsvTable::optional_cell(row.why_not_run),
+                CsvTable::optional_cell(row.oldest_checked),
+                CsvTable::optional_cell(row.newest_checked),
+                CsvTable::optional_cell(row.numbering),
+                row.hashed_input.name().into(),
+                CsvTable::optional_cell(row.input_setting),
             ]
         });
-
-        // New columns come last, since programs may read the others by their position.
-        let versions = self.clients.iter().map(|row| {
-            [row.oldest_checked, row.newest_checked, row.numbering].map(CsvTable::optional_cell)
-        });
-        let inputs = self.clients.iter().map(|row| {
-            [row.hashed_input.name().into(), CsvTable::optional_cell(row.input_setting)]
-        });
-        deprecated::with_deprecated_columns(CsvTable::new(header, rows))
-            .with_columns(["oldest_checked", "newest_checked", "numbering"], versions)
-            .with_columns(["hashed_input", "input_setting"], inputs)
+        CsvTable::new(header, rows)
     }
 }

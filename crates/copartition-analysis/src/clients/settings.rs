@@ -14,7 +14,6 @@ use super::policy::describe_policy;
 use super::recipe::Recipe;
 use super::snippet::{add_setting, add_snippets};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
-use crate::deprecated;
 use crate::key::{Policy, hashed_input_note};
 use crate::report::{Report, Severity};
 use crate::status::Status;
@@ -63,8 +62,6 @@ pub struct Settings {
     /// How an empty key is placed.
     pub empty_key: PolicyDifference,
     /// How a null key is placed.
-    #[serde(flatten, serialize_with = "deprecated::null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: PolicyDifference,
     /// The row of the client table that has the matching setting.
     #[serde(skip)]
@@ -96,20 +93,6 @@ pub struct PolicyDifference {
     pub configured: Option<Policy>,
     /// Whether the two differ; null if there is no such setting.
     pub differs: Option<bool>,
-}
-
-impl deprecated::HasDeprecatedForm for PolicyDifference {
-    fn as_deprecated(&self) -> impl Serialize {
-        #[derive(Serialize)]
-        struct Deprecated<P> {
-            like: P,
-            set: Option<P>,
-            differs: Option<bool>,
-        }
-
-        let set = self.configured.as_ref().map(Policy::as_deprecated);
-        Deprecated { like: self.target.as_deprecated(), set, differs: self.differs }
-    }
 }
 
 /// Finds the setting that makes `client` match the partitioner `like`, using
@@ -444,6 +427,6 @@ impl AnalysisResult for Settings {
                 CsvTable::optional_cell(*differs),
             ]);
         }
-        deprecated::with_deprecated_columns(CsvTable::new(header, std::iter::once(row)))
+        CsvTable::new(header, std::iter::once(row))
     }
 }

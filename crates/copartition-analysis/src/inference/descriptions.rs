@@ -51,7 +51,7 @@ impl Part {
 impl ByHand {
     /// Describes a rule that hashes a key part as a formula, or returns `None` for any other rule.
     ///
-    /// The JSON result lists such a rule under `parts`, but programs read it from `by_hand` too.
+    /// The JSON result lists such a rule under both `parts` and `by_hand`.
     pub(crate) fn from_key_part_rule(rule: &'static Rule) -> Option<Self> {
         // The name of such a rule is like `murmur2+before=:`.
         let (base_rule, _) = rule.name().split_once('+')?;

@@ -114,11 +114,6 @@ impl ObservedTopic {
         Self { census_options: Some(options), ..self }
     }
 
-    /// Discards the census, so that all counts describe the sample of the keys.
-    pub(crate) fn without_census(self) -> Self {
-        Self { census: None, census_options: None, ..self }
-    }
-
     /// Sets the topic's name, for records that are added without a source.
     pub(crate) fn with_name(mut self, name: &str) -> Self {
         self.metadata.name = name.into();

@@ -85,8 +85,6 @@ fn the_headline_says_when_its_counts_come_from_a_sample() -> TestResult {
         headline(SplitKeysOptions { key_memory: Some(128 << 10), ..Default::default() })?,
         exact
     );
-    let limited = headline(SplitKeysOptions { max_keys: Some(500), ..Default::default() })?;
-    assert!(limited.contains("keys in a sample are on"), "{limited}");
     let estimated =
         headline(SplitKeysOptions { key_memory: Some(16 << 10), ..Default::default() })?;
     assert!(estimated.starts_with("about ") && estimated.contains(" of about "), "{estimated}");

@@ -297,7 +297,7 @@ fn tombstones_without_the_schema_id_prefix_are_reported_as_ineffective() -> Test
 #[test]
 fn the_number_of_duplicates_is_estimated_if_keys_are_sampled() -> TestResult {
     let both = java_topic((0..8_000).map(text).chain((0..8_000).map(|id| avro_int(7, id))))?;
-    let options = SplitKeysOptions { max_keys: Some(5_000), ..SplitKeysOptions::default() };
+    let options = SplitKeysOptions { key_memory: Some(1 << 20), ..SplitKeysOptions::default() };
     let result = both.analyze(options.start(both.partition_count)?)?;
     let found = result.totals.ids_in_two_forms.first().ok_or("not found")?;
     assert!(found.estimated && (7_000..9_000).contains(&found.ids), "{found:?}");

@@ -16,7 +16,6 @@
 )]
 
 mod clients;
-mod deprecated;
 mod health;
 mod json_page;
 #[path = "../../../copartition/tests/generated/page.rs"]

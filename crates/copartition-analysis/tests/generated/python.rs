@@ -4,7 +4,6 @@
 //! The classes wrap the parsed JSON in read-only properties. Their base classes, with `_given` (the
 //! parsed JSON) and `_made` (which wraps a nested object), are in `copartition/_result.py`.
 
-use super::deprecated;
 use super::shape::{Field, FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
 /// The pairs of class and field that results stored by an earlier version lack. Their properties
@@ -42,7 +41,6 @@ from copartition._result import Answer, Result
 /// Returns the text of `results.py`.
 pub(crate) fn classes(shapes: &[Shape]) -> String {
     let mut names: Vec<&str> = shapes.iter().map(|shape| shape.name.as_str()).collect();
-    names.extend(deprecated::TYPES.map(|(old, _)| old));
     names.sort_unstable();
     let names: String = names.iter().map(|name| format!("    \"{name}\",\n")).collect();
     let enum_names: Vec<&str> =
@@ -51,11 +49,7 @@ pub(crate) fn classes(shapes: &[Shape]) -> String {
         if shape.is_enum() { literal_alias(shape) } else { class(shape, &enum_names) }
     };
     let classes: String = shapes.iter().map(define).collect();
-    let deprecated_aliases =
-        deprecated::TYPES.map(|(old, name)| format!("{old} = {name}\n")).concat();
-    format!(
-        "{FILE_HEADER}__all__ = [\n{names}]\n{classes}\n\n# These names are deprecated.\n{deprecated_aliases}"
-    )
+    format!("{FILE_HEADER}__all__ = [\n{names}]\n{classes}")
 }
 
 /// Returns the `Literal` type alias for an enum.
@@ -72,10 +66,8 @@ fn class(shape: &Shape, enum_names: &[&str]) -> String {
     let doc = docstring(&shape.doc, "    ");
     let mut text = format!("\n\nclass {}({base}):\n{doc}\n", shape.name);
 
-    let deprecated_fields =
-        deprecated::fields(shape, |new_name| format!("Deprecated: use `{new_name}`."));
-    for field in shape.fields.iter().cloned().chain(deprecated_fields) {
-        text += &field_property(shape, &field, enum_names);
+    for field in &shape.fields {
+        text += &field_property(shape, field, enum_names);
     }
     if let Some(key_hex) = shape.fields.iter().find(|field| field.name == "key_hex") {
         text += &key_bytes_property(key_hex);

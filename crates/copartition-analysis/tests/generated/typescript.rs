@@ -1,7 +1,6 @@
 //! Generates `node/runtime/results.d.ts`, which has an interface for each JSON document and each
 //! nested object, and a union type for each enum.
 
-use super::deprecated;
 use super::shape::{FieldType, MAX_LINE_WIDTH, Shape, wrap_text};
 
 const FILE_HEADER: &str =
@@ -13,11 +12,7 @@ const FILE_HEADER: &str =
 
 /// Returns the text of `results.d.ts`.
 pub(crate) fn interfaces(shapes: &[Shape]) -> String {
-    let deprecated_aliases = deprecated::TYPES.map(|(old, name)| {
-        format!("\n/** @deprecated Use `{name}`. */\nexport type {old} = {name}\n")
-    });
-    FILE_HEADER.to_owned()
-        + &shapes.iter().map(declaration).chain(deprecated_aliases).collect::<String>()
+    FILE_HEADER.to_owned() + &shapes.iter().map(declaration).collect::<String>()
 }
 
 /// Returns the union type for an enum, or the interface for an object.
@@ -28,10 +23,7 @@ fn declaration(shape: &Shape) -> String {
         return format!("\n{}\nexport type {} ={values}\n", comment(&shape.doc, ""), shape.name);
     }
     let mut text = format!("\n{}\nexport interface {} {{\n", comment(&shape.doc, ""), shape.name);
-    let deprecated_fields = deprecated::fields(shape, |new_name| {
-        format!("@deprecated Use `{}`.", camel_case(new_name))
-    });
-    for field in shape.fields.iter().cloned().chain(deprecated_fields) {
+    for field in &shape.fields {
         let optional = if field.is_optional { "?" } else { "" };
         text += &format!(
             "{}\n  readonly {}{optional}: {};\n",

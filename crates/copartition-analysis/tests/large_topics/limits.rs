@@ -1,9 +1,7 @@
 //! Tests the limits of the key sample and of the census from both sides.
 
 use copartition::key::time_windowed;
-use copartition_analysis::{
-    AnalysisResult, FindingKind, ObservedTopic, SplitKeysOptions, Status, Verdict,
-};
+use copartition_analysis::{AnalysisResult, FindingKind, ObservedTopic, Status, Verdict};
 
 use super::topic::{JAVA, LIBRDKAFKA, Record, Topic, report_text};
 use super::{SMALL, Scale, TestResult, new_rng, user_key};
@@ -30,19 +28,6 @@ fn one_split_key_is_found_on_both_sides_of_the_key_limit() -> TestResult {
             (identified.identification.keys, identified.identification.split_keys),
             (keys, 1)
         );
-    }
-    Ok(())
-}
-
-#[test]
-fn sample_of_most_keys_passes_only_if_the_whole_topic_does() -> TestResult {
-    for stray in [None, Some(stray_record("user-1"))] {
-        let is_healthy = stray.is_none();
-        let topic = Topic::new(SMALL.healthy_records().chain(stray));
-        let options = SplitKeysOptions { max_keys: Some(100), ..SplitKeysOptions::default() };
-        let result = topic.analyze(options.start(12.try_into()?)?)?;
-        assert!(result.totals.keys <= 100);
-        assert_eq!(result.status() == Status::Passed, is_healthy);
     }
     Ok(())
 }

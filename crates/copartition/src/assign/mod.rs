@@ -50,11 +50,3 @@ pub use round_robin::RoundRobin;
 pub use round_robin_partitioner::RoundRobinPartitioner;
 pub use sticky_cache::StickyCache;
 pub use unassigned_topics::{STICKY_LINGER_MS, UnassignedTopic, UnassignedTopics};
-
-#[doc(hidden)]
-#[deprecated = "use `UnassignedTopic`"]
-pub type UnkeyedTopic = UnassignedTopic;
-
-#[doc(hidden)]
-#[deprecated = "use `UnassignedTopics`"]
-pub type UnkeyedTopics = UnassignedTopics;

@@ -19,19 +19,9 @@ pub(super) fn find_installed(client: &str, setting: &Setting<'_>) -> Option<&'st
 
 /// Returns whether `setting` is any form of the code that installs `partitioner` in `client`.
 fn installs(client: &str, setting: &Setting<'_>, partitioner: &'static Partitioner) -> bool {
-    let matches = |code: &str| {
-        matches_code(setting, code, partitioner)
-            || to_wrapper_code(code).is_some_and(|code| matches_code(setting, &code, partitioner))
-    };
+    let matches = |code: &str| matches_code(setting, code, partitioner);
     drop_in(client, partitioner).is_some_and(|line| matches(&line))
         || drop_in_snippets(client, partitioner).iter().any(|snippet| matches(&snippet.code))
-}
-
-/// Rewrites a call of Node.js's `setPartitioner` to use `partitioned`, which `settings` printed
-/// before 0.1.3. Returns `None` for any other code.
-fn to_wrapper_code(code: &str) -> Option<String> {
-    let (before, after) = code.split_once("setPartitioner(producer")?;
-    Some(format!("producer = {before}partitioned(producer{after}"))
 }
 
 /// Returns whether `setting` installs a drop-in, or is another line (such as an import) of a
@@ -51,10 +41,7 @@ pub(super) fn is_drop_in_line(
     let is_snippet_line = drop_in_snippets(client, any_partitioner)
         .iter()
         .flat_map(|snippet| snippet.imports.lines().chain(snippet.code.lines()))
-        .any(|line| {
-            setting.is_written_as(line)
-                || setting.is_written_as(&line.replace("{ setPartitioner }", "{ partitioned }"))
-        });
+        .any(|line| setting.is_written_as(line));
     is_snippet_line && all_settings.iter().any(|other| find_installed(client, other).is_some())
 }
 

@@ -717,15 +717,6 @@ pub(super) static FACTS: &[Fact] = &[
         .value(ValuePattern::OneOf(&["sticky_key"]))
         .text("the default")
         .source("kafkaexporter 0.165.1, run"),
-    // Earlier releases of the `settings` command printed these two values, and users may have
-    // stored them.
-    Fact::new("otel", "record_partitioner", Used)
-        .value(ValuePattern::OneOf(&["sticky_key, hasher: murmur2"]))
-        .since("0.150.0")
-        .selects("otel:murmur2"),
-    Fact::new("otel", "record_partitioner", Used)
-        .value(ValuePattern::OneOf(&["sticky_key, hasher: sarama_compat"]))
-        .text("the default"),
     Fact::new("otel", "record_partitioner", Used)
         .value(ValuePattern::OneOf(&["round_robin"]))
         .selects("franz-go:round_robin")

@@ -3,7 +3,6 @@
 use copartition::Client;
 use serde::Serialize;
 
-use crate::deprecated;
 use crate::key::Policy;
 
 /// The partitioner that a client's configuration selects, and the effect of each setting.
@@ -27,8 +26,6 @@ pub struct CheckedConfig {
     pub like_version_note: Option<String>,
     /// A description of the client, its versions and the setting that selects the partitioner. Null
     /// if custom code or an unknown value decides.
-    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
     /// The selected partitioner. Null if custom code or an unknown value decides, or if the
     /// producers differ. In that case keyed, empty_key and null_key are null too.
@@ -38,8 +35,6 @@ pub struct CheckedConfig {
     /// How an empty key is partitioned, such as hashed.
     pub empty_key: Option<Policy>,
     /// How a null key is partitioned. With sticky, the client chooses the partition.
-    #[serde(flatten, serialize_with = "deprecated::null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Option<Policy>,
     /// The settings that affect partitioning, or appear to, in input order.
     pub settings: Vec<SettingFinding>,
@@ -154,8 +149,6 @@ pub struct ClientLikeness {
     pub same_empty_key: bool,
     /// Whether both partitioners treat a null key in the same way. Two clients that each choose the
     /// partition at send time count as equal.
-    #[serde(flatten, serialize_with = "deprecated::same_null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub same_null_key: bool,
     /// The setting that makes the client match the target, or the line of code that installs
     /// copartition's partitioner. Null if the client already matches, or if neither exists.

@@ -52,5 +52,10 @@ pub(super) fn find_reason(setting: &Setting<'_>) -> Option<&'static str> {
     if value.contains("partitioner") || (value_is_class && value.contains("partition")) {
         return Some("unknown setting; its value suggests that it affects partitioning");
     }
+
+    // Code that loads one of our modules for Node.js probably installs a drop-in.
+    if value.contains("'copartition/") || value.contains("\"copartition/") {
+        return Some("unknown code; it uses copartition, so it may install a partitioner");
+    }
     None
 }

@@ -43,8 +43,6 @@ pub struct CompareOptions {
     pub top: Option<usize>,
     /// The memory limit for the keys of each topic, in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
-    /// The maximum number of keys to keep per topic; by default all that fit in `key_memory`.
-    pub max_keys: Option<usize>,
     /// How keys are shown.
     pub key_display: KeyDisplay,
 }
@@ -54,8 +52,7 @@ impl CompareOptions {
     /// [`TopicToCompare::read_source`].
     pub fn new_topic(&self, name: String, partitions: PartitionCount) -> TopicToCompare {
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
-        let max_keys = self.max_keys.unwrap_or(usize::MAX);
-        let observed = new_checked_topic(partitions, max_keys, key_memory);
+        let observed = new_checked_topic(partitions, usize::MAX, key_memory);
         TopicToCompare { input: name.clone(), name, cli_arguments: String::new(), observed }
     }
 

@@ -3,7 +3,6 @@
 use serde::Serialize;
 
 use super::Remedy;
-use crate::deprecated;
 use crate::health::{Completeness, TopicFinding};
 use crate::inference::Verdict;
 use crate::key::{KeyDisplay, ShownKey};
@@ -42,8 +41,6 @@ pub struct ComparedTopic {
     /// The number of records read.
     pub records: u64,
     /// The number of records with a null key.
-    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// The number of distinct keys, including the empty key.
     pub keys: usize,

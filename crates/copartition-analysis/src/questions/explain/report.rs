@@ -10,7 +10,6 @@ use super::{
     SameHere,
 };
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
-use crate::deprecated;
 use crate::key::{Policy, input_description};
 use crate::order;
 use crate::questions::plan::{Partitioning, expected_moved_share};
@@ -64,6 +63,8 @@ impl AnalysisResult for Explanation {
             "partition",
             "empty_key",
             "null_key",
+            "hashed_input",
+            "is_assumed",
         ];
         let rows = self.answers.iter().map(|answer| {
             vec![
@@ -76,14 +77,11 @@ impl AnalysisResult for Explanation {
                 CsvTable::optional_cell(answer.partition),
                 answer.empty_key.to_string(),
                 answer.null_key.to_string(),
+                answer.hashed_input.name().into(),
+                answer.is_assumed.to_string(),
             ]
         });
-        let inputs = self
-            .answers
-            .iter()
-            .map(|answer| [answer.hashed_input.name().into(), answer.is_assumed.to_string()]);
-        deprecated::with_deprecated_columns(CsvTable::new(header, rows))
-            .with_columns(["hashed_input", "is_assumed"], inputs)
+        CsvTable::new(header, rows)
     }
 }
 

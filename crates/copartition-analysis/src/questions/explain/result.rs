@@ -4,7 +4,6 @@ use copartition::{HashedInput, Partitioner};
 use serde::Serialize;
 
 use crate::answer::as_json;
-use crate::deprecated;
 use crate::key::{PlacementKind, Policy, ShownKey};
 use crate::names::named_enum;
 
@@ -93,8 +92,6 @@ pub struct PartitionerAnswer {
     /// What the partitioner does with an empty key.
     pub empty_key: Policy,
     /// What the partitioner does with a null key.
-    #[serde(flatten, serialize_with = "deprecated::null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Policy,
     /// What the partitioner hashes: key, or another input such as database.
     #[serde(serialize_with = "as_json::hashed_input")]

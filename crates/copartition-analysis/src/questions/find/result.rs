@@ -6,7 +6,6 @@ use copartition::{Client, PartitionCount, Partitioner};
 use serde::Serialize;
 
 use crate::answer::as_json;
-use crate::deprecated;
 use crate::key::{KeyDisplay, KeyVersion, ShownKey};
 use crate::observed::KeyOccurrence;
 
@@ -51,8 +50,8 @@ pub struct Find {
     pub partitioner: &'static Partitioner,
     /// The client, versions and setting that the given name was resolved to; null for a rule's
     /// name.
-    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
-    #[cfg_attr(feature = "schema", schemars(!flatten, with = "Option<String>"))]
+    #[serde(serialize_with = "as_json::optional_client")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<String>"))]
     pub resolved_to: Option<&'static Client>,
     /// A warning if the result may be wrong for the named client: its version was not checked, or
     /// the name does not determine the tool's back end. Otherwise null.

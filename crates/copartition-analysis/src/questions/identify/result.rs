@@ -5,7 +5,6 @@ use serde::Serialize;
 use super::{Identification, describe_inference};
 use crate::advice::{Advice, Diagnosis};
 use crate::answer::SCHEMA_VERSION;
-use crate::deprecated;
 use crate::forms::TwoEncodings;
 use crate::health::{CheckCommand, Health, TopicFinding};
 use crate::inference::Inference;
@@ -91,8 +90,6 @@ pub struct RecordCounts {
     /// The number of records read.
     pub records: u64,
     /// The number of records with a null key.
-    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// The number of records with an empty key. They are not used, because clients that agree on
     /// all other keys can differ on the empty key.

@@ -11,7 +11,6 @@ use crate::advice::{
     MIGRATION_NOTE, NEEDS_NEW_TOPIC, PartitionReduction, TopicMigration, in_place_steps, key_field,
 };
 use crate::clients::OTHER_TOPICS_WARNING;
-use crate::deprecated::HasDeprecatedForm;
 use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
 
 /// The steps for making the change to one kind of topic.
@@ -69,13 +68,6 @@ fn format_step(Instruction { text, command, .. }: &Instruction) -> String {
     match command {
         Some(command) => format!("{text} Run: {}", command.to_command_line("-b BOOTSTRAP -t OLD")),
         None => text.clone(),
-    }
-}
-
-impl HasDeprecatedForm for Vec<Checklist> {
-    /// Returns only the steps of the first checklist, which are safe for every topic.
-    fn as_deprecated(&self) -> impl Serialize {
-        self.first().map(|checklist| &checklist.steps)
     }
 }
 

@@ -1,11 +1,8 @@
 //! The result types of `plan`, which serialize to its JSON document.
 
-use std::collections::BTreeMap;
-
 use serde::Serialize;
 
 use super::checklist::Checklist;
-use crate::deprecated;
 use crate::key::{KeyDisplay, PlacementKind, Policy, ShownKey};
 
 /// The result of `plan`: the keys that move when a partition count or a partitioner changes.
@@ -58,16 +55,12 @@ pub struct PlanTotals {
     /// Where a record with an empty key goes, before and after the change.
     pub empty_key: Policies,
     /// Where a record with a null key goes, before and after the change.
-    #[serde(flatten, serialize_with = "deprecated::null_key")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key: Policies,
     /// Partition counts near the new count that would move fewer keys, with the smallest share
     /// first. All of them are greater than the old count.
     pub counts_that_move_less: Vec<CountShare>,
     /// The steps for making the change, for each kind of topic. Empty if no key is expected to
     /// move.
-    #[serde(flatten, serialize_with = "deprecated::checklists")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub checklists: Vec<Checklist>,
     /// How the partitioner before the change was chosen.
     #[serde(skip)]
@@ -97,8 +90,6 @@ pub struct PlanSide {
     /// The partitioner's name.
     pub partitioner: &'static str,
     /// The client that the requested name was resolved to; null if the name was that of a rule.
-    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
     /// A warning that the result may be wrong, because the client's version was not checked or its
     /// name does not say which back end the tool uses. Null if there is no such warning.
@@ -120,8 +111,6 @@ pub struct PlanCounts {
     /// the partition count changes too.
     pub moved_records: u64,
     /// The number of records with a null key.
-    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// The number of records that are neither where the old partitioner puts them, nor where a new
     /// partitioner does. They were written with another partitioner or partition count.
@@ -150,26 +139,6 @@ pub struct Policies {
     pub from: PolicyMet,
     /// The policy and its outcome after the change.
     pub to: PolicyMet,
-}
-
-impl deprecated::HasDeprecatedForm for Policies {
-    fn as_deprecated(&self) -> impl Serialize {
-        #[derive(Serialize)]
-        struct Side {
-            policy: String,
-            placement: &'static str,
-            partition: Option<u32>,
-        }
-
-        BTreeMap::from([("from", &self.from), ("to", &self.to)].map(|(name, side)| {
-            let policy = deprecated::policy(&side.policy.to_string());
-            let placement = match side.placement {
-                PlacementKind::Unassigned => "unkeyed",
-                placement => placement.name(),
-            };
-            (name, Side { policy, placement, partition: side.partition })
-        }))
-    }
 }
 
 /// A partitioner's policy for null keys or for empty keys, and the outcome of that policy.

@@ -30,8 +30,6 @@ use crate::records::RecordSource;
 pub struct SplitKeysOptions {
     /// The memory limit for keys, in bytes; [`DEFAULT_KEY_MEMORY`] by default.
     pub key_memory: Option<usize>,
-    /// The maximum number of keys to count and list, for the deprecated `--most-keys`.
-    pub max_keys: Option<usize>,
     /// How keys are shown.
     pub key_display: KeyDisplay,
 }
@@ -44,8 +42,7 @@ impl SplitKeysOptions {
     /// Never fails, because all values of these options are valid.
     pub fn start(self, partitions: PartitionCount) -> Result<SplitKeysAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
-        let max_keys = self.max_keys.unwrap_or(usize::MAX);
-        let observed = new_checked_topic(partitions, max_keys, key_memory);
+        let observed = new_checked_topic(partitions, usize::MAX, key_memory);
         Ok(SplitKeysAnalysis { options: self, observed })
     }
 }
@@ -66,23 +63,12 @@ impl Analysis for SplitKeysAnalysis {
     fn finish(self) -> Result<SplitKeys, Error> {
         let Self { options, observed } = self;
         check_doubtful_lines(&observed, CheckCommand::SplitKeys)?;
-        let mut whole = find_split_keys(&observed, &options.key_display);
+        let result = find_split_keys(&observed, &options.key_display);
         // The report names partitioners only as the causes of a fault.
-        if whole.totals.passed == Some(false) {
+        if result.totals.passed == Some(false) {
             check_inferred_rules(&observed)?;
         }
-        if options.max_keys.is_none_or(|max_keys| whole.totals.keys <= max_keys) {
-            return Ok(whole);
-        }
-
-        // With `max_keys`, the counts describe the sample. It passes only if the whole topic does.
-        if whole.totals.passed == Some(true) && whole.totals.misplaced_records == Some(0) {
-            whole.totals.keys = observed.key_count();
-            return Ok(whole);
-        }
-        let mut sample = find_split_keys(&observed.without_census(), &options.key_display);
-        sample.totals.misplaced_records = whole.totals.misplaced_records;
-        Ok(sample)
+        Ok(result)
     }
 }
 

@@ -3,7 +3,6 @@
 use serde::Serialize;
 
 use crate::advice::Advice;
-use crate::deprecated;
 use crate::forms::TwoEncodings;
 use crate::health::Health;
 use crate::key::{KeyDisplay, ShownKey};
@@ -49,8 +48,6 @@ pub struct SplitTotals {
     /// The number of records read.
     pub records: u64,
     /// The number of records with a null key.
-    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// Whether only a sample of the keys was read or stored. Every record that was read is still
     /// counted.

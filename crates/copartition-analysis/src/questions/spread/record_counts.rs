@@ -10,7 +10,6 @@ use serde::Serialize;
 
 use super::simulated_assigner::SimulatedAssigner;
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
-use crate::deprecated;
 use crate::report::{
     Report, Severity, add_partition_chart, format_partition_count, format_percent, shell_quote,
 };
@@ -41,8 +40,6 @@ pub struct RecordTotals {
     /// The partitioner that placed the records for which the input has no partition.
     pub partitioner: &'static str,
     /// The client that the partitioner's name resolved to; null if a rule was named.
-    #[serde(flatten, serialize_with = "deprecated::resolved_to")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub resolved_to: Option<String>,
     /// A warning that the result may not hold for the named client, because its version was not
     /// checked or its name does not say which back end it uses; null otherwise.
@@ -55,16 +52,12 @@ pub struct RecordTotals {
     pub placed_records: u64,
     /// Unassigned records: the client chooses their partition when it sends. They are counted on no
     /// partition.
-    #[serde(flatten, serialize_with = "deprecated::unassigned_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub unassigned_records: u64,
     /// Placed records whose partition came from the input.
     pub explicit_records: u64,
     /// Placed records whose partition the simulated assigner chose.
     pub assigned_records: u64,
     /// Records with a null key, whether placed or not.
-    #[serde(flatten, serialize_with = "deprecated::null_key_records")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
     pub null_key_records: u64,
     /// Records with an empty key, whether placed or not.
     pub empty_key_records: u64,

@@ -10,7 +10,6 @@ use super::key_weight::KeyWeight;
 use super::load_pattern::LoadPattern;
 use super::record_counts::RecordTotals;
 use super::uniformity_test::{ChanceVerdict, HashChance};
-use crate::deprecated;
 use crate::key::ShownKey;
 
 /// The result of `spread`: how records are spread over the partitions, and what causes skew.
@@ -75,8 +74,7 @@ pub struct KeyTotals {
     pub keys_exact: bool,
     /// Whether chance explains that some partitions have more keys than others; null if there is
     /// only one partition, or if no key is on a partition.
-    #[serde(rename = "hash_chance", flatten, serialize_with = "deprecated::hash_chance")]
-    #[cfg_attr(feature = "schema", schemars(!flatten))]
+    #[serde(rename = "hash_chance")]
     pub uniformity_test: Option<HashChance>,
     /// How concentrated the load is on a few keys; null if no record has a key.
     pub key_weight: Option<KeyWeight>,
