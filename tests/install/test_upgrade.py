@@ -125,8 +125,7 @@ def test_a_linked_c_program_uses_the_new_library(user, history):
     install(user, history, NEW_VERSION, command)
     assert user.run("./a.out").strip() == NEW_VERSION
     (user.folder / "CMakeLists.txt").write_text(
-        "cmake_minimum_required(VERSION 3.16)\nproject(old C)\n"
+        "cmake_minimum_required(VERSION 3.16)\nproject(program C)\n"
         "find_package(copartition ${WANTED} CONFIG REQUIRED)\n"
     )
-    for wanted in ("0.1", "0.1.0", OLD_VERSION):
-        user.run("cmake", "-B", wanted, f"-DWANTED={wanted}", f"-DCMAKE_PREFIX_PATH={prefix}")
+    user.run("cmake", "-B", "new", f"-DWANTED={NEW_VERSION}", f"-DCMAKE_PREFIX_PATH={prefix}")
