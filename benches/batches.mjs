@@ -27,7 +27,7 @@ const { Partitioner } = staged('copartition')
 const { partition } = peer('murmur2-partitioner')
 const partitioner = new Partitioner('java', PARTITIONS)
 
-// Each returns an Int32Array of the partitions: for keys in an array, and for the same keys packed.
+// Each returns the partitions: for keys in an array, and for the same keys packed.
 const CANDIDATES = {
   'partitionBatch(packed)': (_, packed) => partitioner.partitionBatch(packed),
   'partitionBatch(keys[])': keys => partitioner.partitionBatch(keys),

@@ -5,14 +5,10 @@
 
 const native = require('#native')
 const analysis = require('./runtime/analysis.cjs')
+const batch = require('./runtime/batch.cjs')
 const key = require('./runtime/key.cjs')
-const { list } = require('./runtime/list.cjs')
-const { formatted, isObject, refuseExtra, withArity, withoutStrayFormat } = require('./runtime/options.cjs')
-const { pack } = require('./runtime/pack.cjs')
+const { formatted, isObject, refuseExtra, withArity } = require('./runtime/options.cjs')
 const { random } = require('./runtime/random.cjs')
-
-// Stored before other code can replace it.
-const { Float64Array, Int32Array, Uint32Array } = globalThis
 
 // Looking these up in the module took a twentieth of each call.
 const { partition: placeByRow, place } = native
@@ -80,17 +76,17 @@ class Partitioner {
 
   partitionBatch(keys, options, ...extras) {
     refuseExtra('partitionBatch', extras)
-    return native.placeBatch(list, pack, int32s, withoutStrayFormat(keys), options, this.#handle)
+    return batch.partitionBatch(keys, options, this.#handle)
   }
 
   hashBatch(keys, options, ...extras) {
     refuseExtra('hashBatch', extras)
-    return native.hashBatch(list, pack, uint32s, withoutStrayFormat(keys), options, this.#handle)
+    return batch.hashBatch(keys, options, this.#handle)
   }
 
   countBatch(keys, options, ...extras) {
     refuseExtra('countBatch', extras)
-    return native.countBatch(list, pack, float64s, withoutStrayFormat(keys), options, this.#handle)
+    return batch.countBatch(keys, options, this.#handle)
   }
 
   toString() {
@@ -140,11 +136,6 @@ function hashing(name) {
   const hash = native[name]
   return (key, options, ...extras) => hash(formatted(name, key, options, extras))
 }
-
-// Makes an array for results. It throws if there is no memory; Node-API would end the process.
-const int32s = (length) => new Int32Array(length)
-const uint32s = (length) => new Uint32Array(length)
-const float64s = (length) => new Float64Array(length)
 
 const javaPartitionOrder = (topic, partitions, total) => native.javaPartitionOrder(topic, partitions, total)
 

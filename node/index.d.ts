@@ -13,8 +13,7 @@
  * Returns the partition of a key in a topic with `partitions` partitions. Returns `null` if the key
  * does not decide it: then the client or its caller chooses one when it sends.
  *
- * Pass the serialized key: the bytes that the producer sends. **kafkajs drops a record if a
- * hand-written partitioner returns `null`, and reports no error.** Use `copartition/kafkajs` there.
+ * Pass the serialized key: the bytes that the producer sends.
  *
  * The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`. `partitioner` is a name such as
  * `java`, `librdkafka:murmur2`, `kafkajs@1` or, for a part of the key, `java+before=:`. It can also be the
@@ -61,8 +60,7 @@ export class Partitioner {
    * Returns the key's partition, or `null` when the key does not decide it. The type of a kafkajs
    * message allows no `null`, so leave its `partition` out then.
    *
-   * Pass the serialized key: the bytes that the producer sends. **kafkajs drops a record if a
-   * hand-written partitioner returns `null`, and reports no error.** Use `copartition/kafkajs` there.
+   * Pass the serialized key: the bytes that the producer sends.
    *
    * @throws RangeError `refused`
    * @throws TypeError `key_type`
@@ -86,34 +84,38 @@ export class Partitioner {
   hash(key: Data): number
 
   /**
-   * Returns the partition of each key in a column, or -1 if the key does not decide it. The
+   * Returns the partition of each key in a column, or `null` if the key does not decide it. The
    * column's memory is not copied, unless threads share it.
-   *
-   * **kafkajs drops a record whose partition is -1, and reports no error.** In its messages, write
-   * `placed[i] === -1 ? { key, value } : { key, value, partition: placed[i] }`. Build them with
-   * `keys.map`, because the `map` of an `Int32Array` turns each message into 0.
    *
    * If offsets, bitmap or dictionary of a column point outside its memory, that is an error.
    *
    * @throws RangeError `refused`, with the key's row; `offsets`
    * @throws TypeError `key_type`
    * @example
-   * new Partitioner('java', 6).partitionBatch(['user-1', null]) // Int32Array(2) [ 2, -1 ]
-   * new Partitioner('java', 12).partitionBatch([42], { keyFormat: 'int' }) // Int32Array(1) [ 0 ]
+   * new Partitioner('java', 6).partitionBatch(['user-1', null]) // [ 2, null ]
+   * new Partitioner('java', 12).partitionBatch([42], { keyFormat: 'int' }) // [ 0 ]
    */
-  partitionBatch(keys: KeyColumn, options?: BatchOptions): Int32Array
-  partitionBatch(keys: NumberColumn, options: NumberOptions): Int32Array
+  partitionBatch(keys: Exclude<KeyColumn, PackedKeys>, options?: BatchOptions): (number | null)[]
+  partitionBatch(keys: Exclude<NumberColumn, PackedKeys>, options: NumberOptions): (number | null)[]
+  /** Packed keys get a typed array, with -1 for a key that does not decide its partition. */
+  partitionBatch(keys: PackedKeys, options?: BatchOptions): Int32Array
+  partitionBatch(keys: KeyColumn, options?: BatchOptions): (number | null)[] | Int32Array
+  partitionBatch(keys: NumberColumn, options: NumberOptions): (number | null)[] | Int32Array
 
   /**
-   * Returns the 32-bit hash of each key, unsigned, and 0 for null keys.
+   * Returns the 32-bit hash of each key, unsigned, and `null` for a null key.
    *
    * @throws RangeError `no_hash` when the partitioner has none; `offsets`
    * @throws TypeError `key_type`
    * @example
-   * new Partitioner('java', 6).hashBatch(['ab', null]) // Uint32Array(2) [ 316155434, 0 ]
+   * new Partitioner('java', 6).hashBatch(['ab', null]) // [ 316155434, null ]
    */
-  hashBatch(keys: KeyColumn, options?: BatchOptions): Uint32Array
-  hashBatch(keys: NumberColumn, options: NumberOptions): Uint32Array
+  hashBatch(keys: Exclude<KeyColumn, PackedKeys>, options?: BatchOptions): (number | null)[]
+  hashBatch(keys: Exclude<NumberColumn, PackedKeys>, options: NumberOptions): (number | null)[]
+  /** Packed keys get a typed array, with 0 for a null key. */
+  hashBatch(keys: PackedKeys, options?: BatchOptions): Uint32Array
+  hashBatch(keys: KeyColumn, options?: BatchOptions): (number | null)[] | Uint32Array
+  hashBatch(keys: NumberColumn, options: NumberOptions): (number | null)[] | Uint32Array
 
   /**
    * Returns how many of the keys go to each partition, and how many do not decide it.
@@ -122,10 +124,14 @@ export class Partitioner {
    * @throws TypeError `key_type`
    * @example
    * new Partitioner('java', 3).countBatch(['kunci-1', 'kunci-2', null]).unassigned // 1
-   * new Partitioner('java', 3).countBatch(['kunci-1']).counts // Float64Array(3) [ 0, 1, 0 ]
+   * new Partitioner('java', 3).countBatch(['kunci-1']).counts // [ 0, 1, 0 ]
    */
-  countBatch(keys: KeyColumn, options?: BatchOptions): Counted
-  countBatch(keys: NumberColumn, options: NumberOptions): Counted
+  countBatch(keys: Exclude<KeyColumn, PackedKeys>, options?: BatchOptions): Counted
+  countBatch(keys: Exclude<NumberColumn, PackedKeys>, options: NumberOptions): Counted
+  /** Packed keys get their counts in a typed array. */
+  countBatch(keys: PackedKeys, options?: BatchOptions): Counted<Float64Array>
+  countBatch(keys: KeyColumn, options?: BatchOptions): Counted | Counted<Float64Array>
+  countBatch(keys: NumberColumn, options: NumberOptions): Counted | Counted<Float64Array>
 
   /** Returns the partitioner and the count as text. */
   toString(): string
@@ -273,9 +279,9 @@ export type KeyFormat =
   | 'kafkajs-number'
 
 /** The result of {@link Partitioner.countBatch}. */
-export interface Counted {
+export interface Counted<Counts = number[]> {
   /** The number of keys on each partition. */
-  counts: Float64Array
+  counts: Counts
   /** The number of keys that do not decide their partition. */
   unassigned: number
 }

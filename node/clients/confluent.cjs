@@ -41,6 +41,8 @@ function setPartitioner(producer, partitioner, options) {
   // A real producer returns null until it connects.
   if (producer._getInternalClient?.() === undefined) throw missingMemberError('_getInternalClient')
   const placements = openPlacements(partitioner, options)
+  // A refused call can be corrected if the producer's configuration is known already.
+  placements.checkConfig(producer._getInternalClient()?.globalConfig ?? {})
   claimProducer(producer)
 
   /** @type {Producer} */
@@ -57,6 +59,7 @@ function setPartitioner(producer, partitioner, options) {
     const current = producer._getInternalClient()
     if (!current || current === client) return
 
+    placements.checkConfig(current.globalConfig)
     router = new ConfluentRouter(producer, placements)
     const { counts } = router
     /** @type {(info: unknown, metadata: import('./librdkafka_client.cjs').Metadata) => void} */
@@ -65,7 +68,6 @@ function setPartitioner(producer, partitioner, options) {
     interceptRecords(current, router, isLeftToClient)
     interceptOrderedMethods(current, router)
     shareCredentials(current, router.admin)
-    placements.checkConfig(current.globalConfig)
     client = current
   }
 

@@ -37,7 +37,9 @@ export function setPartitioner<P extends Producer>(producer: P, options: TopicsO
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer, a test double or other options
- * @throws TypeError `input` if `setPartitioner` was already called for the producer
+ * @throws TypeError `input` if `setPartitioner` was already called for the producer, or if a name
+ * beside `topics` contradicts its setting `partitioner`. Before `connect`, the setting is unknown,
+ * so `connect` and `send` reject with this error
  * @example
  * import { KafkaJS } from '@confluentinc/kafka-javascript'
  * const kafka = new KafkaJS.Kafka({ 'bootstrap.servers': 'localhost:9092' })

@@ -8,7 +8,7 @@ const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 const CLIENT = {
-  defaultName: "'kafkajs', or 'kafkajs@1' before version 2",
+  defaultName: "'kafkajs'. LegacyPartitioner, and kafkajs before version 2, need 'kafkajs@1'",
   fetchesCounts: false,
 }
 

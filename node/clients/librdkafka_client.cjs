@@ -70,11 +70,11 @@ function readSettings(...configs) {
 }
 
 /**
- * Returns the name of the partitioner that librdkafka uses with this configuration.
+ * Returns the value of the setting `partitioner`, or undefined if the configuration has none.
  *
  * @param {Config} config
  */
-const partitionerIn = (config) => readSettings(config).get('partitioner') ?? 'consistent_random'
+const partitionerIn = (config) => readSettings(config).get('partitioner')
 
 /**
  * Returns a producer's limits. A setting that is not configured has librdkafka's default.

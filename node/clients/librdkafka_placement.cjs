@@ -24,7 +24,8 @@ function checkProducer(producer, wanted, methods) {
 
 // Validates the arguments of `setPartitioner`: either a name and options, or only options with `topics`.
 // `placementOf` returns a topic's placement, and `clientLimits` returns a client's limits, with the
-// option `refreshInterval` if it was given. `checkConfig` must get the producer's configuration.
+// option `refreshInterval` if it was given. `checkConfig` must get the producer's configuration,
+// and throws if a name beside `topics` contradicts it.
 function openPlacements(nameOrOptions, optionsAfterName) {
   const hasOnlyTopics = nameOrOptions?.topics !== undefined && optionsAfterName === undefined
   const options = hasOnlyTopics ? nameOrOptions : optionsAfterName
@@ -45,12 +46,8 @@ function openPlacements(nameOrOptions, optionsAfterName) {
     return limits
   }
 
-  let mustCheckConfig = !hasOnlyTopics && options?.topics !== undefined
-
   function checkConfig(config) {
-    if (!mustCheckConfig || !config) return
-    mustCheckConfig = false
-    warnIfUnlistedTopicsMove(nameOrOptions, partitionerIn(config))
+    if (!hasOnlyTopics && options?.topics !== undefined) checkUnlistedTopics(nameOrOptions, config)
   }
 
   const placementOf = createTopicLookup(dropIns, (dropIn) =>
@@ -59,16 +56,17 @@ function openPlacements(nameOrOptions, optionsAfterName) {
   return { placementOf, clientLimits, checkConfig }
 }
 
-// The call is valid, so this is no DeprecationWarning, which --throw-deprecation would throw.
-function warnIfUnlistedTopicsMove(name, configured) {
+// Throws if the configuration sets a partitioner that differs from the one named for unlisted topics.
+function checkUnlistedTopics(name, config) {
+  const configured = partitionerIn(config)
   const [, , , , , setting] = native.openDropIn(name, undefined, false)
-  if (setting === configured) return
+  if (configured === undefined || configured === setting) return
   const message =
-    `copartition uses '${name}' for the topics that are not listed in topics, but the producer's ` +
-    `own partitioner is ${configured}, so their records can go to other partitions. ` +
+    `the name '${name}' would move the topics that are not listed in topics, because the producer's ` +
+    `configuration sets partitioner to ${configured}. ` +
     'To change only the listed topics, write setPartitioner(producer, { topics }). ' +
-    'If this code has already sent records to the other topics, that edit moves their keys back.'
-  process.emitWarning(message, { code: 'partitioner_mismatch' })
+    'To change all topics, remove that setting, and any kafkaJS block, which implies it'
+  throw Object.assign(new TypeError(message), { code: 'input' })
 }
 
 class LibrdkafkaPlacement {
@@ -89,7 +87,7 @@ class LibrdkafkaPlacement {
 
   // Whether librdkafka does the same by itself with the producer's configuration, which is read once.
   isSetIn(config) {
-    this.#isSet ??= partitionerIn(config) === this.#setting
+    this.#isSet ??= (partitionerIn(config) ?? 'consistent_random') === this.#setting
     return this.#isSet
   }
 

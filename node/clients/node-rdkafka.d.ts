@@ -51,7 +51,8 @@ export function setPartitioner<P extends Producer>(producer: P, options: TopicsO
  *
  * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer, a test double or other options
- * @throws TypeError `input` if `setPartitioner` was already called for the producer
+ * @throws TypeError `input` if `setPartitioner` was already called for the producer, or if a name
+ * beside `topics` contradicts its setting `partitioner`
  * @example
  * import rdkafka from 'node-rdkafka'
  * const settings = { 'bootstrap.servers': 'localhost:9092' }

@@ -14,7 +14,7 @@ const { unassignedTopics } = require('./unassigned_topics.cjs')
 const ANY_COUNT = 2 ** 31 - 1
 const GIVEN = 'given by the client, as @platformatic/kafka does from 1.33.0 on'
 const CLIENT = {
-  defaultName: "'platformatic'",
+  defaultName: "'platformatic'. compatibilityPartitioner needs 'platformatic:compatibility'",
   fetchesCounts: false,
 }
 

@@ -134,8 +134,19 @@ export declare function formattedKey(key: any, options: any): any
  */
 export declare function groupPartition(group: KeyText, partitions: Optional<Count>): number
 
-/** Returns the hash of each key. */
-export declare function hashBatch(toArray: any, pack: any, allocate: any, keys: any, options: any, handle: Handle): Uint32Array
+/**
+ * Returns the hash of each key. Unless `allocateFlags` is undefined, it allocates a `Uint8Array`
+ * in which the null keys are marked.
+ */
+export declare function hashBatch(toArray: any, pack: any, allocate: any, allocateFlags: any, keys: any, options: any, handle: Handle): Hashes
+
+/** The result of `hashBatch`. */
+export interface Hashes {
+  /** The hash of each key, or 0 for a null key. */
+  hashes: Uint32Array
+  /** 1 for each null key, and 0 for all others. */
+  isNull?: Uint8Array
+}
 
 /** Finds the partitioners that wrote a topic's records. */
 export declare function identify(toArray: any, keys: any, observed: any, partitions: Count, options: any): string

@@ -4,7 +4,9 @@
 import assert from 'node:assert/strict'
 import { isUtf8 } from 'node:buffer'
 import { readFileSync, readdirSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 import { test } from 'node:test'
 import { Worker } from 'node:worker_threads'
 import * as analysis from 'copartition'
@@ -33,10 +35,12 @@ test('every batch is placed, hashed and counted as its clients do, in every layo
         assert.throws(() => by.countBatch(column, options), error, why)
         continue
       }
-      const wanted = Int32Array.from(expected, (placed) => placed ?? -1)
+      const isPacked = layout.startsWith('packed')
+      const wanted = isPacked ? Int32Array.from(expected, (placed) => placed ?? -1) : expected
       assert.deepEqual(by.partitionBatch(column, options), wanted, why)
       if (partitions <= 1000) {
         const { counts, unassigned } = by.countBatch(column, options)
+        assert.equal(counts.constructor, isPacked ? Float64Array : Array, why)
         assert.equal(counts.length, partitions)
         assert.equal(unassigned, expected.filter((placed) => placed === null).length, why)
         const count = (p) => expected.filter((placed) => placed === p).length
@@ -46,7 +50,7 @@ test('every batch is placed, hashed and counted as its clients do, in every layo
         )
       }
       if (hashes) {
-        const wanted = Uint32Array.from(hashes, (hash) => hash ?? 0)
+        const wanted = isPacked ? Uint32Array.from(hashes, (hash) => hash ?? 0) : hashes
         assert.deepEqual(by.hashBatch(column, options), wanted, why)
       }
     }
@@ -67,8 +71,9 @@ test('all vectors are placed as columns, packed and in an array', (t) => {
       const column = packed(keys)
       partitions.forEach((n, at) => {
         const by = new Partitioner(source, n)
-        const wanted = Int32Array.from(placed, (row) => row[source][at] ?? -1)
-        assert.deepEqual(by.partitionBatch(column), wanted, `${name} ${source} ${n}`)
+        const wanted = placed.map((row) => row[source][at])
+        const typed = Int32Array.from(wanted, (partition) => partition ?? -1)
+        assert.deepEqual(by.partitionBatch(column), typed, `${name} ${source} ${n}`)
         assert.deepEqual(by.partitionBatch(keys), wanted, `${name} ${source} ${n}`)
         cases += keys.length
       })
@@ -86,7 +91,9 @@ test('arrays of every size are placed like their keys one by one', () => {
   for (const kind of kinds) {
     for (const size of [0, 1, 2, 31, 32, 33, 100, 4095, 4096, 4097, 9000]) {
       const keys = Array.from({ length: size }, (_, at) => kind[(at * 7) % kind.length])
-      const wanted = Int32Array.from(keys, (key) => java.partition(key) ?? -1)
+      const wanted = keys.map((key) => java.partition(key))
+      const hashes = keys.map((key) => (key === null || key === undefined ? null : java.hash(key)))
+      assert.deepEqual(java.hashBatch(keys), hashes)
       assert.deepEqual(java.partitionBatch(keys), wanted)
       assert.deepEqual(java.partitionBatch(new Set(keys)), java.partitionBatch([...new Set(keys)]))
       cases += 1
@@ -98,7 +105,7 @@ test('arrays of every size are placed like their keys one by one', () => {
   }
   assert.deepEqual([...java.partitionBatch(generated())], [2, 2, 5])
   // eslint-disable-next-line no-sparse-arrays
-  assert.deepEqual([...java.partitionBatch(['user-1', , 'user-3'])], [2, -1, 5])
+  assert.deepEqual([...java.partitionBatch(['user-1', , 'user-3'])], [2, null, 5])
 })
 
 test('numbers are keys by their format alone', () => {
@@ -137,7 +144,7 @@ test('numbers are keys by their format alone', () => {
   missing.data[0].values[1] = 99_999
   assert.deepEqual(
     [...java.partitionBatch(missing.slice(1), { keyFormat: 'short' })],
-    [-1, java.partition(key.short(1))],
+    [null, java.partition(key.short(1))],
   )
   for (const [column, keyFormat, message] of [
     [Int32Array.of(1), undefined, /^keyFormat must be a format for numbers, .*, got undefined$/],
@@ -161,11 +168,11 @@ test('numbers are keys by their format alone', () => {
 
 test('text is in the format that is named', () => {
   const uuid = '123e4567-e89b-12d3-a456-426614174000'
-  const wanted = [java.partition(Buffer.from(uuid.replaceAll('-', ''), 'hex')), -1]
+  const wanted = [java.partition(Buffer.from(uuid.replaceAll('-', ''), 'hex')), null]
   const column = vectorFromArray([uuid, null], new arrow.Utf8())
-  for (const keys of [[uuid, null], packed([bytes(Buffer.from(uuid).toString('hex')), null])]) {
-    assert.deepEqual([...java.partitionBatch(keys, { keyFormat: 'uuid-bytes' })], wanted)
-  }
+  assert.deepEqual(java.partitionBatch([uuid, null], { keyFormat: 'uuid-bytes' }), wanted)
+  const packedKeys = packed([Buffer.from(uuid), null])
+  assert.deepEqual([...java.partitionBatch(packedKeys, { keyFormat: 'uuid-bytes' })], [wanted[0], -1])
   assert.deepEqual([...java.partitionBatch(column, { keyFormat: 'uuid-bytes' })], wanted)
   const words = vectorFromArray(['xy', 'ab'])
   const options = { keyFormat: 'hex' }
@@ -198,10 +205,10 @@ test('vectors and tables are columns', () => {
   const table = tableFromArrays({ user: ['user-1', 'user-3'], n: Int32Array.of(42, 7) })
   const vector = vectorFromArray(['user-1', null, 'user-3'], new Utf8())
 
-  assert.deepEqual([...java.partitionBatch(vector)], [2, -1, 5])
-  assert.deepEqual([...java.partitionBatch(vector.slice(1))], [-1, 5])
-  assert.deepEqual([...java.partitionBatch(table, { column: 'user' })], [2, 5])
-  assert.deepEqual([...java.partitionBatch(table.getChild('n'), { keyFormat: 'int' })], [0, 3])
+  assert.deepEqual(java.partitionBatch(vector), [2, null, 5])
+  assert.deepEqual(java.partitionBatch(vector.slice(1)), [null, 5])
+  assert.deepEqual(java.partitionBatch(table, { column: 'user' }), [2, 5])
+  assert.deepEqual(java.partitionBatch(table.getChild('n'), { keyFormat: 'int' }), [0, 3])
 })
 
 test('the analysis takes the same columns', () => {
@@ -498,10 +505,10 @@ test("a getter of the user's may do what it wants", () => {
     })
     const placed = java.partitionBatch(keys)
     assert.ok(asked > 0 && placed.length === size && placed[0] === 2 && placed[2] === 5)
-    assert.ok(placed.subarray(3).every((partition) => partition === -1))
+    assert.ok(placed.slice(3).every((partition) => partition === null))
   }
   const proxied = new Proxy(Array(100).fill('user-3'), {})
-  assert.deepEqual(java.partitionBatch(proxied), new Int32Array(100).fill(5))
+  assert.deepEqual(java.partitionBatch(proxied), Array(100).fill(5))
 })
 
 test('shared memory that another thread writes gives partitions or an error, nothing else', async () => {
@@ -521,7 +528,7 @@ test('shared memory that another thread writes gives partitions or an error, not
     { data, offsets: wide, validity },
   ]
   const wanted = java.partitionBatch(packed(Array(keys).fill(Buffer.from('aaaaaaaa'))))
-  for (const column of given) assert.deepEqual(java.partitionBatch(column), wanted)
+  for (const column of given) assert.deepEqual([...java.partitionBatch(column)], [...wanted])
   const source = `
     const { workerData: { data, offsets, wide, validity }, parentPort } = require('node:worker_threads')
     parentPort.postMessage('started')
@@ -557,6 +564,38 @@ test('without enough memory it throws, and the process continues', () => {
   assert.throws(() => java.partitionBatch(endless), RangeError)
   assert.throws(() => java.hashBatch(endless), RangeError)
   assert.equal(partition('user-3', 6), 5)
+})
+
+test('a result that is too long for a plain array throws, and packed keys get it', () => {
+  const wide = new Partitioner('java', 100_000_001)
+  assert.throws(() => wide.countBatch(users), { code: 'memory', message: /pass packed keys/ })
+  assert.equal(wide.countBatch({ data, offsets }).counts.length, 100_000_001)
+})
+
+test('a null key has no hash, but a hash can be 0', () => {
+  // CRC-32 starts at 0, so that is the hash of the empty key.
+  assert.deepEqual(new Partitioner('librdkafka', 6).hashBatch(['', null]), [0, null])
+})
+
+test('a map, an object, a stream, a file and a struct are not read as keys', async (t) => {
+  const file = await open(new URL(import.meta.url))
+  t.after(() => file.close())
+  const structs = vectorFromArray([{ id: 'user-1' }, { id: 'user-3' }])
+  const counts = { 'user-1': 60, 'user-3': 1 }
+  const values = [new Map(Object.entries(counts)), counts, Readable.from(users), file, structs]
+  for (const keys of values) {
+    for (const options of [undefined, { keyFormat: 'utf8' }]) {
+      for (const call of ['partitionBatch', 'hashBatch', 'countBatch']) {
+        assert.throws(() => java[call](keys, options), { code: 'key_type' })
+      }
+      assert.throws(() => analysis.spread(keys, 6, 'java', options), { code: 'key_type' })
+      assert.throws(() => analysis.identify(keys, [2, 5], 6, options), { code: 'key_type' })
+      assert.throws(() => analysis.plan({ partitions: 6, to: 8, keys, ...options }), { code: 'key_type' })
+    }
+  }
+  const table = new arrow.Table({ k: structs })
+  assert.throws(() => java.partitionBatch(table, { column: 'k' }), { code: 'key_type' })
+  assert.deepEqual(java.partitionBatch(structs, { column: 'id' }), [2, 5])
 })
 
 /** Every layout that these keys have, with its name and its options. */

@@ -63,7 +63,7 @@ test('each apache-arrow type gives the partitions of single calls, or a key_type
         assert.equal(error.code, 'key_type', `${name}: ${error}`)
         continue
       }
-      const singlePartitions = [...vector].map((key) => java.partition(key, { keyFormat }) ?? -1)
+      const singlePartitions = [...vector].map((key) => java.partition(key, { keyFormat }))
       assert.deepEqual(batchPartitions, singlePartitions, `${name} as ${keyFormat}`)
       accepted.add(name)
     }
@@ -84,7 +84,7 @@ test('a dictionary value that no row uses need not be valid in the key format', 
   const partitionAsLongs = (keys) => [
     ...new Partitioner('java', 12).partitionBatch(keys, { keyFormat: 'long' }),
   ]
-  assert.deepEqual(partitionAsLongs(ids.slice(1)), [4, -1])
+  assert.deepEqual(partitionAsLongs(ids.slice(1)), [4, null])
   assert.throws(() => partitionAsLongs(ids), { code: 'key_type' })
 })
 

@@ -34,5 +34,5 @@ test('partitionBatch works without the analysis functions', () => {
     null,
     'user-3',
   ])
-  assert.deepEqual([...partitions], [2, -1, 5])
+  assert.deepEqual(partitions, [2, null, 5])
 })

@@ -182,6 +182,21 @@ for (const client of CLIENTS) {
     })
   }
 
+  test(`${client}: a name beside topics must not contradict the configuration`, async () => {
+    const args = ['sarama', { topics: { [topic]: 'java' } }]
+    const classic = new rdkafka.Producer(baseConfig, JAVA_CONFIG)
+    retainedProducers.push(classic)
+    assert.throws(() => rdkafkaDropIn.setPartitioner(classic, ...args), { code: 'input' })
+
+    for (const config of rdkafka.KafkaJS ? [JAVA_CONFIG, { kafkaJS: { acks: 1 } }] : []) {
+      const producer = new rdkafka.KafkaJS.Kafka(baseConfig).producer(config)
+      confluentDropIn.setPartitioner(producer, ...args)
+      await assert.rejects(producer.connect(), { code: 'input' })
+      await assert.rejects(producer.send({ topic, messages: [{ value }] }), { code: 'input' })
+      await producer.disconnect()
+    }
+  })
+
   for (const installTime of rdkafka.KafkaJS ? ['never', 'before', 'during the flush'] : []) {
     test(`a first record to a missing topic does not hang in a flush; installed: ${installTime}`, async () => {
       const plainProducer = new rdkafka.KafkaJS.Kafka(baseConfig).producer({

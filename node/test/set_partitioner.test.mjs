@@ -94,6 +94,15 @@ test('an internal client without the private members cannot send', async () => {
   }
 })
 
+test('a setting that contradicts the name beside topics fails connect and every send', async () => {
+  const producer = confluent.setPartitioner(new KafkaJSProducer(), 'sarama', { topics: {} })
+  const globalConfig = { partitioner: 'murmur2_random' }
+  producer.createClient = () => Object.assign(new Producer(), { globalConfig })
+  await assert.rejects(producer.connect(), { code: 'input' })
+  await assert.rejects(producer.send(RECORD), { code: 'input' })
+  await assert.rejects(producer.send(RECORD), { code: 'input' })
+})
+
 test('the partitioner survives a failed attempt to connect', async () => {
   const before = new KafkaJSProducer()
   const boundEarlier = before.send.bind(before)

@@ -157,24 +157,42 @@ test('only setPartitioner takes topics without a name, and only as its last argu
   assert.throws(() => DROP_INS.confluent({ ...options, unasigned: 'error' }), /unasigned/)
 })
 
-test('a default partitioner beside topics warns once if it contradicts the configuration', async (t) => {
-  const { mock } = t.mock.method(process, 'emitWarning', () => {})
-  const config = { partitioner: 'murmur2_random' }
+test('a name beside topics is refused if it contradicts a partitioner in the configuration', async () => {
   const topics = { orders: 'sarama' }
-  for (const [args, warnings] of [
-    [['librdkafka', { topics }], 1],
-    [['librdkafka:murmur2', { topics }], 1],
-    [['librdkafka'], 0],
-    [['java', { topics, unassigned: 'sticky' }], 0],
-    [[{ topics }], 0],
-  ]) {
-    mock.resetCalls()
-    rdkafka.setPartitioner(mockProducer({ topicConfig: config }), ...args)
-    assert.equal(mock.callCount(), warnings)
-    const producer = confluent.setPartitioner(mockConfluentProducer(config), ...args)
-    for (const key of ['a', 'b']) await producer.send({ topic: 'users', messages: [{ key }] })
-    assert.equal(mock.callCount(), 2 * warnings)
+  const contradiction = {
+    code: 'input',
+    message: /murmur2_random.*setPartitioner\(producer, \{ topics \}\)/,
   }
+  for (const config of [
+    { partitioner: 'murmur2_random' },
+    { 'topic.partitioner': 'murmur2_random' },
+  ]) {
+    for (const [{ setPartitioner }, create] of [
+      [rdkafka, (topicConfig) => mockProducer({ topicConfig })],
+      [confluent, mockConfluentProducer],
+    ]) {
+      for (const name of ['librdkafka', 'librdkafka:murmur2', 'md5']) {
+        const producer = create(config)
+        assert.throws(() => setPartitioner(producer, name, { topics }), contradiction)
+        // These two calls follow the error's advice.
+        assert.equal(setPartitioner(producer, { topics }), producer)
+        setPartitioner(create({}), name, { topics })
+      }
+      setPartitioner(create(config), 'librdkafka')
+      setPartitioner(create(config), 'java', { topics, unassigned: 'sticky' })
+    }
+  }
+})
+
+test("the error for topics without a name has the names of the clients' other partitioners", () => {
+  const topics = { orders: 'java' }
+  assert.throws(() => createPartitioner({ topics }), /LegacyPartitioner.* 'kafkajs@1'/)
+  assert.throws(
+    () => partitioner({ topics }),
+    /compatibilityPartitioner.* 'platformatic:compatibility'/,
+  )
+  createPartitioner('kafkajs@1', { topics })
+  partitioner('platformatic:compatibility', { topics })
 })
 
 for (const [client, open] of Object.entries(DROP_INS)) {

@@ -19,13 +19,12 @@ const VALUES = {
 
 function answers(key, n, options) {
   const java = new Partitioner('java', n)
-  const unassignedAsNull = (placed) => (placed === -1 ? null : placed)
   const spellings = {
     partition: () => partition(key, n, options),
     'partition, default': () => partition(key, n, undefined, options),
     'partition, named': () => partition(key, n, 'kafka-python', options),
     Partitioner: () => java.partition(key, options),
-    batch: () => unassignedAsNull(java.partitionBatch([key], options)[0]),
+    batch: () => java.partitionBatch([key], options)[0],
   }
   const hashes = {
     hash: () => java.hash(key, options),

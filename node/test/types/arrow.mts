@@ -8,7 +8,7 @@ const text: Vector<Utf8> = vectorFromArray(['a', null], new Utf8())
 const numbers: Vector<Int32> = vectorFromArray([1], new Int32())
 const table: Table = tableFromArrays({ k: ['a'], n: Int32Array.of(1) })
 const typed = tableFromArrays({ k: ['a'] })
-const placed: Int32Array[] = [
+const placed: (number | null)[][] = [
   partitioner.partitionBatch(text),
   partitioner.partitionBatch(vectorFromArray(['a'])),
   partitioner.partitionBatch(numbers, { keyFormat: 'int' }),

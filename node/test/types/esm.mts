@@ -50,19 +50,26 @@ const shown: [string, number, string, string, string] = [
   partitioner.emptyKey,
   partitioner.nullKey,
 ]
-const partitions: Int32Array[] = [
+const partitions: (number | null)[][] = [
   partitioner.partitionBatch(keys),
   partitioner.partitionBatch(new Set(keys)),
-  partitioner.partitionBatch({ data: new Uint8Array(1), offsets: Int32Array.of(0, 1) }),
-  partitioner.partitionBatch({ data: new Uint8Array(1), offsets: BigInt64Array.of(0n, 1n) }),
   partitioner.partitionBatch([1, 2n], { keyFormat: 'long' }),
   partitioner.partitionBatch(Int32Array.of(1), { keyFormat: 'int' }),
 ]
-const counted: [Float64Array, number] = [
+const typed: Int32Array[] = [
+  partitioner.partitionBatch({ data: new Uint8Array(1), offsets: Int32Array.of(0, 1) }),
+  partitioner.partitionBatch({ data: new Uint8Array(1), offsets: BigInt64Array.of(0n, 1n) }),
+]
+const packed = { data: new Uint8Array(1), offsets: Int32Array.of(0, 1) }
+const others: [Uint32Array, Float64Array] = [partitioner.hashBatch(packed), partitioner.countBatch(packed).counts]
+// @ts-expect-error a key may have no partition
+const numbers: number[] = partitioner.partitionBatch(keys)
+void [typed, others, numbers]
+const counted: [number[], number] = [
   partitioner.countBatch(keys).counts,
   partitioner.countBatch(keys, { keyFormat: 'hex' }).unassigned,
 ]
-const hashed: Uint32Array = partitioner.hashBatch(keys)
+const hashed: (number | null)[] = partitioner.hashBatch(keys)
 // @ts-expect-error numbers have no bytes of their own
 partitioner.partitionBatch([1, 2])
 // @ts-expect-error nor has a column of them

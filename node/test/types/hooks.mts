@@ -42,6 +42,6 @@ export async function send(topic: string, partitions: number, key: string | null
   await producer.send({ topic, messages: [partition === null ? { key, value } : { key, value, partition }] })
 
   const placed = java.partitionBatch(keys)
-  const messages = keys.map((key, i) => (placed[i] === -1 ? { key, value } : { key, value, partition: placed[i] }))
+  const messages = keys.map((key, i) => (placed[i] === null ? { key, value } : { key, value, partition: placed[i] }))
   await producer.send({ topic, messages })
 }

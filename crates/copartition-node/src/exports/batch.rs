@@ -1,7 +1,7 @@
 //! The native side of the `Partitioner` methods `partitionBatch`, `hashBatch` and `countBatch`,
 //! which take a whole [column of keys](crate::columns::key_column).
 //!
-//! `node/index.cjs` is the only caller. It passes three JavaScript functions to each call:
+//! `node/runtime/batch.cjs` is the only caller. It passes three JavaScript functions to each call:
 //!
 //! - `to_array` and `pack` help to read the column, as [`JsHelpers`] describes.
 //! - `allocate(length)` returns a new typed array for the result. JavaScript throws an exception if
@@ -53,34 +53,55 @@ fn place_batch<'env>(
     })
 }
 
-/// Returns the hash of each key.
-#[napi(catch_unwind, ts_return_type = "Uint32Array")]
+/// The result of `hashBatch`.
+#[napi(object, object_from_js = false)]
+struct Hashes<'env> {
+    /// The hash of each key, or 0 for a null key.
+    #[napi(ts_type = "Uint32Array")]
+    pub hashes: Value<'env>,
+    /// 1 for each null key, and 0 for all others.
+    #[napi(ts_type = "Uint8Array")]
+    pub is_null: Option<Value<'env>>,
+}
+
+/// Returns the hash of each key. Unless `allocateFlags` is undefined, it allocates a `Uint8Array`
+/// in which the null keys are marked.
+#[napi(catch_unwind)]
 fn hash_batch<'env>(
     to_array: Value<'env>,
     pack: Value<'env>,
     allocate: Value<'env>,
+    allocate_flags: Value<'env>,
     keys: Value<'env>,
     options: Value<'env>,
     handle: Handle,
-) -> napi::Result<Value<'env>> {
+) -> napi::Result<Hashes<'env>> {
     let (partitioner, _) = handle.0;
     throw_on_error(keys.env, || {
         // A partitioner without a hash function must fail even if the column is empty.
         partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
 
         let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
-        let hashes = allocate.call(column.len()? as f64)?;
+        let len = column.len()? as f64;
+        let hashes = allocate.call(len)?;
+        let is_null = allocate_flags.as_defined()?.map(|flags| flags.call(len)).transpose()?;
 
         // SAFETY: `for_each_batch` requires that the closure runs no JavaScript and keeps no
-        // `Value`, and it does neither. `borrow_output` requires exclusive access: the output array
-        // is new, so it does not overlap the keys, and each borrow ends before the next begins.
+        // `Value`, and it does neither. `borrow_output` requires exclusive access: the output arrays
+        // are new, so they do not overlap the keys, and each borrow ends before the next begins.
         unsafe {
             column.for_each_batch(&mut |first_row, keys| {
-                let output = borrow_output::<u32>(hashes, first_row)?;
-                Ok(partitioner.hash_batch(keys, output)?)
+                partitioner.hash_batch(keys, borrow_output::<u32>(hashes, first_row)?)?;
+                if let Some(is_null) = is_null {
+                    let flags = borrow_output::<u8>(is_null, first_row)?;
+                    for (row, flag) in flags.iter_mut().take(keys.len()).enumerate() {
+                        *flag = keys.get(row).is_none().into();
+                    }
+                }
+                Ok(())
             })?;
         }
-        Ok(hashes)
+        Ok(Hashes { hashes, is_null })
     })
 }
 
