@@ -215,7 +215,6 @@ test('members are in the order of the document, in camelCase', () => {
     'partitions',
     'records',
     'nullKeyRecords',
-    'missingKeyRecords',
     'sampled',
     'misplacedRecords',
     'keys',
