@@ -624,18 +624,21 @@ export interface VerifyOptions extends KeyMemoryOptions {
   /**
    * Ignores older records: a Date, a number as in `timestamps`, or text like
    * `'2026-11-30T02:10:08Z'`. Seconds may have a fraction. Every record then needs a timestamp.
-   * If no record is left, the check can pass; `minKeys: 1` prevents it.
    */
   since?: Date | number | bigint | string | undefined
   /** The partition counts that the topic had, the oldest first: `'12,24@TIME'`. */
   history?: string | undefined
   /** Only check these keys; default all. */
   only?: Iterable<KeyValue> | undefined
-  /** How many records may be on a wrong partition: a number or `'0.5%'`; default 0. */
+  /**
+   * How many records may be on a wrong partition: a number or `'0.5%'`; default 0. An id that is
+   * written in two ways, on different partitions, counts as one such record, unless the two ways
+   * are two schemas.
+   */
   maxMismatch?: number | string | undefined
   /**
-   * How many keys must be checked. The default is as many as in `only`, or else 1, or 0 if `since`
-   * leaves no record.
+   * How many keys must be checked. The default is as many as in `only`, or else 1. With 0, an
+   * input without records passes.
    */
   minKeys?: number | undefined
   /** How many mismatches to list; default 10. */
@@ -644,8 +647,8 @@ export interface VerifyOptions extends KeyMemoryOptions {
 
 /**
  * Checks whether records are where a partitioner puts them. `passed` is null if too few keys were
- * checked, or if text keys seem to be decoded: then pass `suggestedKeyFormat` as `keyFormat`.
- * The `line` of a mismatch is its index in `keys`.
+ * checked, if `history` needs a time, or if text keys seem to be decoded: then pass
+ * `suggestedKeyFormat` as `keyFormat`. The `line` of a mismatch is its index in `keys`.
  *
  * @throws RangeError as {@link identify}, and `unknown_partitioner`
  * @throws TypeError `key_type`, `unknown_partitioner`

@@ -598,6 +598,7 @@ export type FindingKind =
   | 'heartbeat_keys'
   | 'keys_gained_prefix'
   | 'keys_stopped'
+  | 'ambiguous_schemas'
   | 'similar_keys'
   | 'grown_and_idle'
   | 'grown_without_split'
@@ -1037,9 +1038,9 @@ export interface Verified {
   /** The number of distinct keys checked. */
   readonly keys: number;
   /**
-   * Whether the number of wrong records is within the limit. Null if too few keys were checked, if
-   * records could not be read, if the keys seem to be decoded, or if a history without times allows
-   * a stale partition count.
+   * Whether the wrong records, together with the split ids of `two_encodings`, are within the
+   * limit. Null if too few keys were checked, if records could not be read, if the keys seem to be
+   * decoded, or if a history without times may hide a stale partition count.
    */
   readonly passed: boolean | null;
   /**
@@ -1067,7 +1068,10 @@ export interface Verified {
    * there is none.
    */
   readonly writtenBy: string | null;
-  /** The ids that are written in two ways. They do not fail the check. */
+  /**
+   * The ids that are written in two ways. Those on two partitions count towards the limit of wrong
+   * records, unless the two ways are two schemas.
+   */
   readonly twoEncodings: TwoEncodings[];
   /**
    * The ids that differ only in letter case or in leading zeros. That may be intentional, so it is
@@ -1627,8 +1631,7 @@ export interface CheckedConfig {
   readonly schema: number;
   /**
    * Whether keys go to the same partitions as with the target partitioner, and no setting is
-   * ignored, refused or deprecated. Null if the selected partitioner is unknown. Unlike this field,
-   * the CLI's exit status does not depend on the target partitioner.
+   * ignored, refused or deprecated. Null if the selected partitioner is unknown.
    */
   readonly passed: boolean | null;
   /** The client's name. */

@@ -899,7 +899,7 @@ fn a_nested_map_changes_the_result_only_if_it_changes_the_partitioner() -> TestR
         (go, &[NESTED_CRC32, JAVA], "", 3),
         (go, &[NESTED_ACKS, NESTED_JAVA], "murmur2_random", 0),
         (go, &[NESTED_JAVA, JAVA], "murmur2_random", 0),
-        (go, &[NESTED_ACKS, CRC32], "consistent_random", 0),
+        (go, &[NESTED_ACKS, CRC32], "consistent_random", 1),
         (javascript, &["kafkaJS={}"], "consistent_random", 1),
         (javascript, &["kafkaJS: { }"], "consistent_random", 1),
         (javascript, &["kafkaJS={}", JAVA], "murmur2_random", 0),

@@ -20,8 +20,9 @@ use crate::stderr::print_note;
 /// partitioner is named only if the chance of a coincidence is below 1 in 100.
 ///
 /// Exits with 0 if one partitioner explains every key, and with 3 (cannot tell) if there are too
-/// few keys. Exits with 1 if no single partitioner explains them: the producers disagree, ignore
-/// the key, or use an unknown partitioner.
+/// few keys, or two schemas with the same ids that may be two types of keys. Exits with 1 if no
+/// single partitioner explains the keys: the producers disagree, ignore the key, or use an unknown
+/// partitioner.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]

@@ -23,8 +23,8 @@ use crate::stderr::print_note;
 /// records cannot be read are listed too. The command joins no consumer group and commits no
 /// offsets.
 ///
-/// Exits with 1 if a topic has a fault, and with 3 (cannot tell) if most topics could not be read
-/// or none has enough keys.
+/// Exits with 1 if a topic has a fault. Otherwise, exits with 3 (cannot tell) if a topic could not
+/// be read, if a topic's sample shows producers that disagree, or if no topic has enough keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_args(clear_requirements))]
@@ -44,9 +44,9 @@ pub(crate) struct ScanArgs {
     #[arg(long, value_name = "N", value_parser = parse_positive)]
     #[arg(default_value_t = defaults::SCAN_SAMPLE_RECORDS as usize)]
     sample: usize,
-    /// Read only records with a timestamp from this time on, which misses a producer whose
-    /// timestamps lag. TIME is an age such as 90s, 30m, 1h or 2d, a UTC date or time such as
-    /// 2026-11-30 or 2026-11-30T02:10, or milliseconds since 1970
+    /// Start each partition at its first record with a timestamp from this time on. TIME is an age
+    /// such as 90s, 30m, 1h or 2d, a UTC date or time such as 2026-11-30 or 2026-11-30T02:10, or
+    /// milliseconds since 1970
     #[arg(long, value_name = "TIME")]
     since: Option<String>,
     #[command(flatten)]

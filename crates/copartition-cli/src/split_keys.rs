@@ -15,8 +15,8 @@ use crate::output::Output;
 /// compaction keeps a value on each partition. You do not need to know which partitioner wrote the
 /// topic.
 ///
-/// Exits with 1 if a key is split, and with 3 (cannot tell) if there are no keys or too few could
-/// be checked.
+/// Exits with 1 if a key is split, and with 3 (cannot tell) if there are no keys, if too few could
+/// be checked, or if two schemas with the same ids may be two types of keys.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]

@@ -27,8 +27,7 @@ const KEY_OVERHEAD_BYTES: usize = 64;
 /// Use this in CI, in a cron job, or after you change a producer.
 ///
 /// Exits with 1 if more records are on the wrong partition than --max-mismatch allows, and with 3
-/// (cannot tell) if too few keys could be checked (see --min-keys). With --since, a period without
-/// records passes, unless you set --min-keys or --keys.
+/// (cannot tell) if too few keys could be checked (see --min-keys).
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]
@@ -42,11 +41,12 @@ pub(crate) struct VerifyArgs {
     #[command(flatten)]
     pub(crate) partitioner: PartitionerArg,
     /// The maximum number of records that may be on the wrong partition, or a percentage such as
-    /// 0.5%
+    /// 0.5%. An id that is written in two ways, on different partitions, counts as one such record,
+    /// unless the two ways are two schemas
     #[arg(long, value_name = "N|P%", default_value_t)]
     pub(crate) max_mismatch: MismatchLimit,
-    /// The minimum number of distinct keys that must be checked [default: the number of keys in
-    /// --keys, or else 1, or 0 if --since leaves no record]
+    /// The minimum number of distinct keys that must be checked. With 0, an input without records
+    /// passes [default: the number of keys in --keys, or else 1]
     #[arg(long, value_name = "N", value_parser = parse_non_negative)]
     pub(crate) min_keys: Option<usize>,
     /// The topic's partition counts over time, oldest first. With 12,24@TIME, records are checked

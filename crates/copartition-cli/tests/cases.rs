@@ -100,11 +100,11 @@ fn run_case(file: &Path, directory: &Path) -> Result<(), Failed> {
 /// Returns the `copartition` commands under "next" in a report, which are indented by six spaces.
 /// Commands with a placeholder cannot be run, and are left out.
 fn suggested_commands(stdout: &str) -> impl Iterator<Item = &str> {
-    const PLACEHOLDERS: [&str; 7] =
-        ["BROKERS", "CLIENT", "KEY", "NAME", "OTHER", "PARTITIONS", "TOPIC"];
+    const PLACEHOLDERS: [&str; 9] =
+        ["BROKERS", "CLIENT", "KEY", "NAME", "OTHER", "PARTITIONER", "PARTITIONS", "TIME", "TOPIC"];
     let commands = stdout.lines().filter_map(|line| line.strip_prefix("      "));
     commands.filter(|line| {
-        let mut words = line.split([' ', ':']);
+        let mut words = line.split([' ', ':', '@']);
         words.next() == Some("copartition") && !words.any(|word| PLACEHOLDERS.contains(&word))
     })
 }

@@ -196,16 +196,18 @@ def verify(
 ) -> Verified:
     """Checks whether records are where a partitioner puts them.
 
-    `passed` is `True`, `False`, or `None` if too few keys were checked or text keys seem to need a
-    `key_format`. `since` ignores older records, so each record needs one of the `timestamps`. It
-    is a `datetime` with a time zone, `time.time()`, a number as in `timestamps`, or text like
-    `'2026-11-30T02:10:08Z'`. If no record is left, the check can pass; `min_keys=1` prevents it.
+    `passed` is `True`, `False`, or `None` if too few keys were checked, text keys seem to need a
+    `key_format`, or `history` needs a time. `since` ignores older records, so each record needs one
+    of the `timestamps`. It is a `datetime` with a time zone, `time.time()`, a number as in
+    `timestamps`, or text like `'2026-11-30T02:10:08Z'`.
 
     `key_format` and `weights` are as for `identify`. `history` has the partition counts that the
     topic had, the oldest first: `'12,24@TIME'`. `only` are the keys to check; default all.
     `max_mismatch` is how many records may be on a wrong partition: a number, or a share like
-    `'0.5%'`. `min_keys` is how many keys must be checked. The first `top` mismatches are listed;
-    the `line` of each is its index in `keys`. `key_memory` is as for `identify`.
+    `'0.5%'`. An id that is written in two ways, on different partitions, counts as one such record,
+    unless the two ways are two schemas. `min_keys` is how many keys must be checked; with 0, an
+    input without records passes. The first `top` mismatches are listed; the `line` of each is its
+    index in `keys`. `key_memory` is as for `identify`.
 
     Raises the same as `identify`, and `Error` with the code `unknown_partitioner`.
 

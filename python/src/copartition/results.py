@@ -1080,6 +1080,7 @@ FindingKind: TypeAlias = Literal[
     "heartbeat_keys",
     "keys_gained_prefix",
     "keys_stopped",
+    "ambiguous_schemas",
     "similar_keys",
     "grown_and_idle",
     "grown_without_split",
@@ -1801,9 +1802,9 @@ class Verified(Answer):
 
     @property
     def passed(self) -> bool | None:
-        """Whether the number of wrong records is within the limit. Null if too few keys were
-        checked, if records could not be read, if the keys seem to be decoded, or if a history
-        without times allows a stale partition count.
+        """Whether the wrong records, together with the split ids of `two_encodings`, are within the
+        limit. Null if too few keys were checked, if records could not be read, if the keys seem
+        to be decoded, or if a history without times may hide a stale partition count.
         """
         return self._given["passed"]
 
@@ -1852,7 +1853,9 @@ class Verified(Answer):
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
-        """The ids that are written in two ways. They do not fail the check."""
+        """The ids that are written in two ways. Those on two partitions count towards the limit of
+        wrong records, unless the two ways are two schemas.
+        """
         return self._made(TwoEncodings, "two_encodings")
 
     @property
@@ -2840,8 +2843,7 @@ class CheckedConfig(Answer):
     @property
     def passed(self) -> bool | None:
         """Whether keys go to the same partitions as with the target partitioner, and no setting is
-        ignored, refused or deprecated. Null if the selected partitioner is unknown. Unlike this
-        field, the CLI's exit status does not depend on the target partitioner.
+        ignored, refused or deprecated. Null if the selected partitioner is unknown.
         """
         return self._given.get("passed", self._passed or None)
 

@@ -67,7 +67,7 @@ impl Repair {
         steps.push(
             Instruction::new(
                 "Check the topic again. While it still has the old records, add --since TIME. If \
-                 a producer's timestamps lag, add -o -N (the last N offsets) instead:",
+                 a producer's timestamps lag or run ahead, add -o -N (the last N offsets) instead:",
             )
             .with_command(SuggestedCommand::OnInput("identify".into())),
         );

@@ -102,9 +102,9 @@ impl Advice {
 
         let mut text = format!(
             "you can keep the topic, unless it is {}. Do only steps {} and {last}, then start the \
-             clients, and check with --since TIME. If a producer's timestamps lag, use -o -N (the \
-             last N offsets) instead. Until Kafka deletes the old records, a consumer that replays \
-             them gets a key's records out of order",
+             clients, and check with --since TIME. If a producer's timestamps lag or run ahead, \
+             use -o -N (the last N offsets) instead. Until Kafka deletes the old records, a \
+             consumer that replays them gets a key's records out of order",
             migration.describe_reasons(),
             numbers.join(", ")
         );

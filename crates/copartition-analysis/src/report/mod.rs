@@ -247,6 +247,14 @@ impl Report {
         });
     }
 
+    /// Suggests the check that a topic can pass if its two schemas are two types of keys.
+    pub(crate) fn add_key_types_step(&mut self, partitioner: &str) {
+        self.add_next_step(
+            "if the schemas are two types of keys, check only the partitions",
+            format!("verify -P {}", shell_quote(partitioner)),
+        );
+    }
+
     /// Suggests comparing the topic with another one.
     pub(crate) fn add_compare_step(&mut self) {
         self.push_next_step(NextStep {

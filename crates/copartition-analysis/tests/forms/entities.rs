@@ -180,6 +180,16 @@ const TWO_FORMS: [(Serializer, Serializer, &str); 35] = [
     ),
 ];
 
+/// The descriptions in [`TWO_FORMS`] of the pairs that differ in their schema, and not in their
+/// serializer.
+const TWO_SCHEMAS: [&str; 5] = [
+    "with schema id 2",
+    "with schema id 100301",
+    "in Connect's envelope with the schema",
+    "with Glue's schema version 22222222-2222-",
+    "with Apicurio's 8-byte id 2",
+];
+
 #[test]
 fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
     for (case, (old, new, description)) in TWO_FORMS.into_iter().enumerate() {
@@ -206,11 +216,12 @@ fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
         assert_eq!(split.report().severity(), Severity::Failure, "{case}");
         assert_eq!(both.identify()?.report().severity(), Severity::Failure, "{case}");
 
-        // Each key is on its correct partition, so `verify` passes, but it lists the duplicates.
+        // Each key is on its correct partition, so `verify` passes if the forms are two schemas.
         let verified = both.verify()?;
+        let has_two_schemas = TWO_SCHEMAS.contains(&description);
         assert_eq!(
             (verified.totals.passed, verified.ids_in_two_forms.len()),
-            (Some(true), 1),
+            (Some(has_two_schemas), 1),
             "{case}"
         );
 
@@ -263,10 +274,10 @@ fn keys_that_only_look_alike_are_healthy() -> TestResult {
 }
 
 #[test]
-fn small_ids_in_two_concurrent_schemas_are_no_fault_but_uuids_are() -> TestResult {
+fn small_ids_in_two_concurrent_schemas_are_undecided_but_uuids_are_a_fault() -> TestResult {
     let two_entity_types = java_topic((1..81).flat_map(|id| [avro_int(1, id), avro_int(2, id)]))?;
     let report = two_entity_types.split_keys()?.report();
-    assert_eq!(report.severity(), Severity::Ok);
+    assert_eq!(report.severity(), Severity::Unknown);
     assert!(html_text(&report).contains("80 ids occur with schema id 1 and with schema id 2"));
     assert_eq!(two_entity_types.compare(&two_entity_types)?.copartitioned, CoPartitioned::Yes);
 

@@ -110,7 +110,7 @@ fn a_plain_producers_record_in_an_internal_topic_is_found() -> TestResult {
             );
             assert!(verified.fixes.is_empty(), "no setting helps");
             let steps = html_text(&verified.report());
-            assert!(steps.contains("timestamps lag, add -o -N"), "{steps}");
+            assert!(steps.contains("timestamps lag or run ahead, add -o -N"), "{steps}");
             assert_eq!(topic.identify()?.report().severity(), Severity::Failure, "{name}");
             assert_eq!(count_wrong_in_watch(&topic)?, 1, "{name}");
         }

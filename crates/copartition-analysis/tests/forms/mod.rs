@@ -15,6 +15,7 @@ mod entities;
 mod few_values;
 mod history;
 mod internal_topics;
+mod plain_protobuf;
 mod schema_prefixes;
 mod spellings;
 

@@ -203,17 +203,23 @@ impl Trial<'_> {
     /// Runs a suggested command, and checks that its result is what `description` leads a user to
     /// expect.
     fn check_next_command(&mut self, description: &str, command: &str) -> TestResult {
-        let output = commands::run(command, &self.topic)?;
-        let passes = output.exit_code == 0;
+        // `TIME` is printed if no record uses the new partition count, so any later time fits.
+        let command = command.replace("@TIME", &format!("@{}", start_of(TODAY + 1)));
+        let output = commands::run(&command, &self.topic)?;
+        // `verify` rightly fails for ids in two forms, even if each record is on its partition.
+        let fails_only_by_key_forms = output.exit_code == 1
+            && output.integer_at("/wrong_records").is_ok_and(|records| records == 0)
+            && self.split_keys.array_len("/two_encodings")? > 0;
+        let passes = output.exit_code == 0 || fails_only_by_key_forms;
         let has_steps = !parse_steps(&output.report).is_empty();
 
         self.record_invariant(
-            "next: a history of partition counts passes",
+            "next: a history of partition counts passes, unless ids have two forms",
             description.contains("that the topic had"),
             passes,
         );
         self.record_invariant(
-            "next: the topic's own partitioner passes",
+            "next: the topic's own partitioner passes, unless ids have two forms",
             description.contains("the partitioner that wrote it")
                 || description.contains("check new"),
             passes,

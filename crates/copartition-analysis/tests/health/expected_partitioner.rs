@@ -234,14 +234,57 @@ fn scan_with_since_does_not_claim_that_a_fault_began_at_the_log_start() -> TestR
 }
 
 #[test]
-fn verify_with_a_slightly_wrong_growth_time_suggests_a_history_that_passes() -> TestResult {
+fn verify_with_a_slightly_wrong_growth_time_does_not_suggest_dropping_the_time() -> TestResult {
     let topic = History { growth: Some(Growth { old_count: 8, day: 10 }), ..History::new([JAVA]) }
         .to_topic()?;
     let text = report_text(
         &verify_with_history(&topic, "8,12@2026-01-11T03:00:00Z")?.to_report("orders", 10),
     );
     assert!(text.starts_with("FAIL") && !text.contains("the unexplained records"), "{text}");
-    assert_eq!(verify_with_history(&topic, suggested_history(&text)?)?.totals.passed, Some(true));
+    assert!(!text.contains("--history") && text.ends_with("copartition identify"), "{text}");
+    Ok(())
+}
+
+#[test]
+fn a_suggested_history_keeps_the_given_time() -> TestResult {
+    let topic = History {
+        earlier_growth: Some(Growth { old_count: 5, day: 5 }),
+        growth: Some(Growth { old_count: 8, day: 10 }),
+        ..History::new([JAVA])
+    }
+    .to_topic()?;
+    let verified = verify_with_history(&topic, &format!("8,12@{}", start_of(10)))?;
+    let text = report_text(&verified.to_report("orders", 10));
+    let history = suggested_history(&text)?;
+    assert!(history.starts_with("5,8,12@2026-01-11T00:00:00"), "{text}");
+    assert_eq!(verify_with_history(&topic, history)?.totals.passed, Some(true));
+    Ok(())
+}
+
+#[test]
+fn a_history_needs_a_time_if_no_record_uses_the_new_count() -> TestResult {
+    let growth = Some(Growth { old_count: 8, day: 10 });
+    let idle = History { growth, ..History::new([JAVA.days(0..10)]) }.to_topic()?;
+    let stale = History { growth, ..History::new([JAVA.stale_count(8)]) }.to_topic()?;
+
+    for (topic, passes) in [(idle, true), (stale, false)] {
+        let verified = verify_with_history(&topic, "8,12")?;
+        assert_eq!((verified.totals.passed, verified.status().exit_code()), (None, 3));
+        let text = report_text(&verified.to_report("orders", 10));
+        assert!(text.contains("Add the time of the change to --history"), "{text}");
+
+        let verify_report = report_text(&verify(&topic)?.to_report("orders", 10));
+        for text in [verify_report, commands::identify_text(&topic)?] {
+            let history = suggested_history(&text)?;
+            assert_eq!(history, "8,12@TIME");
+            let history = history.replace("TIME", &start_of(10).to_string());
+            assert_eq!(verify_with_history(&topic, &history)?.totals.passed, Some(passes));
+        }
+
+        // A mirror of a topic with 8 partitions has the same records, and is checked with `-n 8`.
+        let mirror = Topic { partition_count: 8.try_into()?, ..topic };
+        assert_eq!(verify(&mirror)?.totals.passed, Some(true));
+    }
     Ok(())
 }
 

@@ -20,6 +20,8 @@
 //! - `simulation` checks the `promises`, `advice_promises` and `sampling_promises` for random
 //!   histories.
 //! - `first_screen` checks the short form of the reports.
+//! - `verdicts` checks that a command passes only what it has checked, and that a healthy topic
+//!   has a way to pass.
 //! - `procedure` checks the order of the repair steps.
 //! - `advice`, `causes`, `details`, `expected_partitioner`, `single_partition` and `tenants` check
 //!   single scenarios.
@@ -51,5 +53,6 @@ mod support;
 mod tenants;
 mod topic;
 mod user;
+mod verdicts;
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;

@@ -324,9 +324,26 @@ impl<'a> Trial<'a> {
                 usize::from(is_wrong(history.partition_count_at(record.timestamp))?);
         }
 
-        let is_exact = self.verify.integer_at("/wrong_records")? == wrong_by_current_count
-            && self.verify.exit_code == u8::from(wrong_by_current_count > 0);
-        self.record_always("verify: it counts the wrong records, and fails for one", is_exact);
+        let is_exact = self.verify.integer_at("/wrong_records")? == wrong_by_current_count;
+        self.record_always("verify: it counts the wrong records", is_exact);
+        self.record_invariant(
+            "verify: it fails for a wrong record",
+            wrong_by_current_count > 0,
+            self.verify.exit_code == 1,
+        );
+
+        // Without a wrong record, only its key forms can put an entity on two partitions.
+        let is_split_by_key_forms = harm::count_split_entities(&self.topic) > 0;
+        self.record_invariant(
+            "verify: it passes without a wrong record or a split entity",
+            wrong_by_current_count == 0 && !is_split_by_key_forms,
+            self.verify.exit_code == 0,
+        );
+        self.record_invariant(
+            "verify: it fails for key forms only if split-keys does",
+            wrong_by_current_count == 0 && self.verify.exit_code != 0,
+            self.verify.exit_code == 1 && self.split_keys.exit_code == 1,
+        );
 
         // After growth, `watch` allows the old count for a while.
         let wrong_in_watch =

@@ -26,7 +26,7 @@ const MAX_PRINTED_HISTORIES: usize = 10;
 const MAX_PRINTED_SEEDS: usize = 30;
 /// The number of promises that a full run must exercise. Without this check, a promise that never
 /// applies would pass unnoticed.
-const EXERCISED_PROMISES: usize = 61;
+const EXERCISED_PROMISES: usize = 64;
 /// A promise counts as exercised if it applied at least this often.
 const MIN_CHECKS_PER_PROMISE: usize = 5;
 /// A promise is over its budget if so many failures would have at most this probability at the

@@ -14,9 +14,10 @@ const MIB: usize = 1 << 20;
 /// The flags that select records by time or by key, and limit how many keys are kept.
 #[derive(Args)]
 pub(super) struct SelectionArgs {
-    /// Use only records with a timestamp from this time on, which misses a producer whose
-    /// timestamps lag. TIME is an age such as 90s, 30m, 1h or 2d, a UTC date or time such as
-    /// 2026-11-30 or 2026-11-30T02:10, or seconds or milliseconds since 1970
+    /// Use only records from this time on. In a live topic without --until or -o, that is each
+    /// partition's first record with such a timestamp, and all records after it. TIME is an age such
+    /// as 90s, 30m, 1h or 2d, a UTC date or time such as 2026-11-30 or 2026-11-30T02:10, or seconds
+    /// or milliseconds since 1970
     #[arg(long, value_name = "TIME")]
     since: Option<String>,
     /// Use only records before this time, which has the same format as --since

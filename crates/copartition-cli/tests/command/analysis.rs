@@ -1,6 +1,7 @@
 //! Compares the CLI's JSON output with the recorded results in `tests/analysis/`. The Python and
 //! Node.js tests use the same files, so all three must give the same results.
 
+use std::collections::HashSet;
 use std::process::Output;
 
 use serde_json::Value;
@@ -8,10 +9,14 @@ use snapbox::Data;
 
 use crate::{Case, as_array, as_str, assert_cases, copartition, read_json, repo_path, transcript};
 
+/// The functions whose results have the field `passed`.
+const CHECKS: [&str; 5] = ["identify", "split_keys", "verify", "compare", "check_config"];
+
 #[test]
 fn json_output_equals_every_recorded_result() {
     let directory = repo_path("tests/analysis");
     let file = read_json(&directory.join("cases.json"));
+    let mut outcomes = HashSet::new();
     let cases =
         as_array(&file["cases"]).iter().filter(|case| case["error"].is_null()).map(|case| {
             let output = run_case(case);
@@ -22,6 +27,7 @@ fn json_output_equals_every_recorded_result() {
                 String::from_utf8_lossy(&output.stderr)
             );
             assert_exit_status_follows_passed(case, &output);
+            outcomes.insert((as_str(&case["function"]), output.status.code()));
 
             let recorded = directory.join("expected").join(name).with_extension("json");
             Case {
@@ -31,6 +37,13 @@ fn json_output_equals_every_recorded_result() {
             }
         });
     assert_cases(60, cases);
+
+    // The exit status must have been compared with `passed` for every outcome of every check.
+    for check in CHECKS {
+        for status in [0, 1, 3] {
+            assert!(outcomes.contains(&(check, Some(status))), "no {check} exits with {status}");
+        }
+    }
 }
 
 #[test]
@@ -65,14 +78,12 @@ fn run_case(case: &Value) -> Output {
 
 /// Asserts that the result of a check has the `passed` that its exit status stands for.
 fn assert_exit_status_follows_passed(case: &Value, output: &Output) {
-    let checks = ["identify", "split_keys", "verify", "compare", "check_config"];
-    if !checks.contains(&as_str(&case["function"])) {
+    if !CHECKS.contains(&as_str(&case["function"])) {
         return;
     }
     let result: Value = serde_json::from_slice(&output.stdout).unwrap();
     let expected = match output.status.code() {
-        // A valid configuration exits with 0, even if it does not match the target.
-        Some(0) => Value::Bool(result["like"]["same_keys"] != false),
+        Some(0) => Value::Bool(true),
         Some(1) => Value::Bool(false),
         Some(3) => Value::Null,
         code => panic!("{} exited with {code:?}", case["name"]),

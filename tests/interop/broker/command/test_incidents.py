@@ -93,6 +93,7 @@ def grown_from(before):
         (empty_keys_of_kcat, "spread", 0, r"cause 60.0% of the records have an empty key"),
         (an_id_as_text_and_as_a_long, "identify", 1, r": 1000 ids are written in two ways; "),
         (an_id_as_text_and_as_a_long, "split-keys", 1, r": 1000 ids are written in two ways; "),
+        (an_id_as_text_and_as_a_long, "verify", 1, r"ids are written in two ways, on different"),
         (
             twenty_wrong_records_in_three_million,
             "identify",

@@ -402,10 +402,10 @@ def test_the_check_after_a_repair_finds_a_producer_whose_timestamps_lag(new_topi
     send_like_librdkafka()
     topic.send(keys)
     steps = " ".join(staged.run(*asked, "--details", exits=1).stdout.split())
-    assert "--since TIME. If a producer's timestamps lag, use -o -N" in steps
+    assert "--since TIME. If a producer's timestamps lag or run ahead, use -o -N" in steps
 
     send_like_librdkafka()
-    staged.run(*asked, "--since", "1h")
+    staged.run(*asked, "--since", "1h", exits=1)
     staged.run(*asked, "-o", -15, exits=1)
     producer.close()
 
@@ -414,7 +414,7 @@ def test_the_check_after_a_repair_finds_a_producer_whose_timestamps_lag(new_topi
 
 
 def test_the_step_that_confirms_a_configuration_finds_lagging_records(new_topic):
-    printed = staged.run("check-config", "java", "--like", "java+before=:").stdout
+    printed = staged.run("check-config", "java", "--like", "java+before=:", exits=1).stdout
     [step] = [line for line in printed.splitlines() if "copartition verify" in line]
     topic = new_topic(7)
     step = step.replace("BROKERS", topic.bootstrap_servers).replace("TOPIC", topic.name)

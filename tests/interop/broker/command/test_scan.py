@@ -91,13 +91,14 @@ def test_a_denied_or_vanished_topic_is_a_row(shop):
     shop.create("gone")
     shop.delete("gone")
     names = ("-t", "secret", "-t", "gone", "-t", "out-.*", "--exclude", ".*-counts")
-    scanned = scan(shop, *names)
+    scanned = scan(shop, *names, exits=3)
     unread = {it["topic"]: it["evidence"] for it in scanned["topics"] if it["state"] == "unread"}
     assert set(unread) == {"secret", "gone"}
     assert "authorization failed" in unread["secret"]
     assert "does not exist" in unread["gone"]
     assert scanned["healthy"] == len(scanned["topics"]) - 2 > 0
     assert "out-counts" not in findings(scanned, "healthy")
+    assert scan(shop, *names, "--exclude", "secret", "--exclude", "gone")["unread"] == 0
     for nothing_known in ("secret", "empty", "nothing.*"):
         scan(shop, "-t", nothing_known, exits=3)
 

@@ -89,6 +89,23 @@ def test_a_sample_that_leaves_out_partitions_is_not_enough(shop, new_topic):
     assert "raise --sample" in scanned["evidence"]
 
 
+def test_producers_that_disagree_in_a_sample_need_a_full_read(shop, new_topic):
+    topic, healthy = new_topic(6).name, new_topic(6).name
+    shop.send(healthy, KEYS)
+    shop.send(topic, [f"order-{number}" for number in range(2000)])
+    shop.send(topic, [f"refund-{number}" for number in range(2000)], LIBRDKAFKA)
+    cluster = ("-b", shop.servers, "--timeout", 60)
+    both = ("scan", *cluster, "-t", topic, "-t", healthy)
+    told = " ".join(run(*both, "--sample", 1000, exits=3).stdout.split())
+    assert f"the producers of {topic} disagree" in told
+    assert "run split-keys" in told
+    assert "--exclude NAME" in told
+
+    run("split-keys", *cluster, "-t", topic)
+    run(*both, "--sample", 1000, "--exclude", topic)
+    run(*both, "--sample", 4000)
+
+
 def test_a_topic_with_a_metadata_error_is_listed_as_unread():
     with mock_cluster({"fine": 0, "broken": KafkaError.LEADER_NOT_AVAILABLE}) as servers:
         scanned = answer("scan", "-b", servers, "--timeout", 60, exits=3)

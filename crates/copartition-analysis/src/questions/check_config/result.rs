@@ -12,8 +12,7 @@ pub struct CheckedConfig {
     /// The version of the JSON format.
     pub schema: u32,
     /// Whether keys go to the same partitions as with the target partitioner, and no setting is
-    /// ignored, refused or deprecated. Null if the selected partitioner is unknown. Unlike this
-    /// field, the CLI's exit status does not depend on the target partitioner.
+    /// ignored, refused or deprecated. Null if the selected partitioner is unknown.
     pub passed: Option<bool>,
     /// The client's name.
     pub client: &'static str,

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use serde::Serialize;
 
 use crate::advice::FaultPeriod;
-use crate::health::{ScanFinding, ScanState, TopicFinding};
+use crate::health::{FindingKind, ScanFinding, ScanState, TopicFinding};
 use crate::report::Facts;
 
 /// Which topics of a cluster have a problem. Each topic is judged by its own partitioner.
@@ -156,6 +156,16 @@ impl ScannedTopic {
     /// Returns whether the topic was judged by only some of its records.
     pub(super) fn is_sample(&self) -> bool {
         !self.is_fully_read && self.state != ScanState::Unread
+    }
+
+    /// Returns whether the topic's sample shows producers that disagree, but no key that both wrote.
+    /// Most keys may still be split: if one producer writes each key much later than the other, the
+    /// sample has only one record of each key.
+    pub(super) fn needs_full_read(&self) -> bool {
+        let shows_disagreement = |finding: &TopicFinding| {
+            matches!(finding.kind, FindingKind::SeparatePartitioners | FindingKind::PinnedKeys)
+        };
+        self.is_sample() && self.findings.iter().any(shows_disagreement)
     }
 
     /// Returns the fraction of the topic's entities that the worst finding affects.

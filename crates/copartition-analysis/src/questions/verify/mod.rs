@@ -92,14 +92,16 @@ pub struct VerifyOptions {
     /// or with any of the counts if the time is not known.
     pub history: Option<String>,
     /// Ignores records before this time, in any unit of [`epoch_to_millis`]. Every record then needs
-    /// a timestamp. If none are left, the topic passes unless keys were asked for.
+    /// a timestamp.
     pub since: Option<i64>,
     /// Ignores the records of all other keys.
     pub only_keys: Option<HashSet<Vec<u8>>>,
-    /// How many records may be on a wrong partition; none by default.
+    /// How many records may be on a wrong partition; none by default. An id whose two key forms are
+    /// on different partitions counts as one such record, unless the forms are two schemas.
     pub max_mismatch: Option<MismatchLimit>,
     /// How many keys must be checked; by default the number of `only_keys`, or one. With fewer, the
-    /// result is inconclusive, unless too many records are already wrong.
+    /// result is inconclusive, unless too many records are already wrong. With 0, an input without
+    /// records passes.
     pub min_keys: Option<usize>,
     /// How many wrong records to list; [`defaults::TOP`] by default.
     pub top: Option<usize>,

@@ -1,0 +1,151 @@
+//! Checks that a command passes only what it has checked, and that a healthy topic has a way to
+//! pass.
+//!
+//! By default, a [`History`] has 600 records about 80 entities on 12 partitions, and lasts 30 days.
+//! Only producers of one `family` share entities.
+
+use copartition_analysis::{Analysis, AnalysisResult, ScanOptions, VerifyOptions};
+
+use crate::history::{History, TODAY, partition_by_rule, start_of};
+use crate::key_form::KeyForm::{Avro, Digits, Long};
+use crate::step::parse_steps;
+use crate::support::{JAVA, LIBRDKAFKA, assert_contains, assert_not_contains};
+use crate::topic::Topic;
+use crate::{TestResult, commands, harm};
+
+/// Runs `verify` against Java's partitioner, and returns its exit code.
+fn verify_exit_code(topic: &Topic, options: VerifyOptions) -> TestResult<u8> {
+    let mut analysis = options.start(topic.partition_count)?;
+    analysis.read_source(&mut topic.reader())?;
+    let verified = analysis.finish()?;
+    assert_eq!(verified.totals.passed, verified.status().passed());
+    Ok(verified.status().exit_code())
+}
+
+#[test]
+fn verify_passes_without_records_only_if_no_key_is_required() -> TestResult {
+    const IN_100_YEARS: u32 = 36_500;
+    let topic = History::new([JAVA.days(0..10)]).to_topic()?;
+    for (day, min_keys, expected) in [
+        (9, None, 0),
+        (10, None, 3),
+        (10, Some(1), 3),
+        (10, Some(0), 0),
+        (IN_100_YEARS, Some(0), 3),
+    ] {
+        let since = Some(start_of(day));
+        let options = VerifyOptions { since, min_keys, ..VerifyOptions::default() };
+        assert_eq!(verify_exit_code(&topic, options)?, expected, "day {day}, {min_keys:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn verify_counts_an_id_whose_two_forms_are_on_two_partitions() -> TestResult {
+    let topic = History::new([JAVA.form(Digits), JAVA.form(Long)]).to_topic()?;
+    let split_ids = harm::count_split_entities(&topic);
+    let verified = commands::verify(&topic)?;
+    assert_eq!((verified.exit_code, verified.integer_at("/wrong_records")?), (1, 0));
+    assert_contains(&verified.report, &format!("FAIL orders: {split_ids} ids are written in two"));
+    assert_eq!(parse_steps(&verified.report), parse_steps(&commands::identify(&topic)?.report));
+
+    for (limit, expected) in [(split_ids - 1, 1), (split_ids, 0)] {
+        let max_mismatch = Some(limit.to_string().parse()?);
+        let options = VerifyOptions { max_mismatch, ..VerifyOptions::default() };
+        assert_eq!(verify_exit_code(&topic, options)?, expected, "limit {limit}");
+    }
+    Ok(())
+}
+
+#[test]
+fn verify_passes_two_forms_on_one_partition_and_two_schemas() -> TestResult {
+    let two_forms = History::new([JAVA.form(Digits), JAVA.form(Long)]);
+    let two_schemas =
+        History::new([JAVA.form(Avro(1)).days(0..10), JAVA.form(Avro(2)).days(10..TODAY)]);
+    for history in [History { partition_count: 1, ..two_forms }, two_schemas] {
+        let topic = history.to_topic()?;
+        assert_eq!(commands::verify(&topic)?.exit_code, 0);
+        assert_eq!(commands::split_keys(&topic)?.exit_code, 1);
+    }
+    Ok(())
+}
+
+/// Returns a topic in which short ids are written under two schema ids at the same time.
+fn topic_with_two_schemas() -> TestResult<Topic> {
+    let producers = [JAVA.form(Avro(1)), JAVA.form(Avro(2))];
+    History { entity_count: Some(9), ..History::new(producers) }.to_topic()
+}
+
+#[test]
+fn the_same_ids_under_two_schema_ids_cannot_pass_but_the_suggested_check_does() -> TestResult {
+    let topic = topic_with_two_schemas()?;
+    let (identified, split) = (commands::identify(&topic)?, commands::split_keys(&topic)?);
+    assert_eq!(identified.array_field("/findings", "kind")?, ["ambiguous_schemas"]);
+    assert_contains(&split.report, "cannot tell: each key is on one partition, but");
+
+    for output in [identified, split] {
+        assert_eq!((output.exit_code, output.text_at("/passed")?.as_str()), (3, "null"));
+        let mut lines = output.report.lines();
+        let command = lines.find(|line| line.contains("copartition verify")).ok_or("no command")?;
+        assert_eq!(commands::run(&command.replace("PARTITIONER", "java"), &topic)?.exit_code, 0);
+    }
+    assert_eq!(commands::scan(&topic)?.exit_code, 0);
+    Ok(())
+}
+
+#[test]
+fn a_binary_tenant_number_is_not_taken_for_a_clear_schema_id() -> TestResult {
+    let mut topic = History::new([JAVA]).to_topic()?;
+    for (index, record) in (0u32..).zip(&mut topic.records) {
+        let (tenant, id) = (index % 3 + 1, 1000 + index / 3 % 80);
+        let key = [&tenant.to_be_bytes(), id.to_string().as_bytes()].concat();
+        record.partition = partition_by_rule("murmur2", &key, 12)?;
+        record.key = Some(key);
+    }
+    let identified = commands::identify(&topic)?;
+    assert_eq!(identified.array_field("/findings", "kind")?, ["similar_keys"]);
+    assert_eq!((identified.exit_code, commands::split_keys(&topic)?.exit_code), (0, 0));
+    Ok(())
+}
+
+#[test]
+fn one_unread_topic_keeps_scan_from_passing() -> TestResult {
+    for (producers, expected) in [(vec![JAVA], 3), (vec![JAVA, LIBRDKAFKA], 1)] {
+        let mut scan = ScanOptions::default().start(3);
+        scan.add_topic(&mut History::new(producers).to_topic()?.reader());
+        scan.add_topic(&mut History { name: "users", ..History::new([JAVA]) }.to_topic()?.reader());
+        scan.add_unreadable_topic("secret", "authorization failed");
+        let scanned = scan.finish();
+        assert_eq!(scanned.status().exit_code(), expected);
+
+        if expected == 3 {
+            let report = scanned.to_report("cluster", 10);
+            assert_eq!(report.headline(), "cannot tell: 1 of 3 topics could not be read (secret)");
+            assert_contains(&report.to_html_page(), "--exclude NAME");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn scan_cannot_tell_if_the_producers_disagree_in_a_sample() -> TestResult {
+    for (history, finding) in [
+        (History::new([JAVA, LIBRDKAFKA.family("report")]), "separate_partitioners"),
+        (History { pinned_entities: 5, ..History::new([JAVA]) }, "pinned_keys"),
+    ] {
+        let topic = history.to_topic()?;
+        let whole = commands::scan(&topic)?;
+        assert_eq!((whole.exit_code, whole.text_at("/topics/0/finding")?.as_str()), (0, finding));
+        assert_not_contains(&whole.report, "--exclude");
+
+        let sampled = commands::scan(&Topic { skipped_records: 1, ..topic.clone() })?;
+        assert_eq!(sampled.exit_code, 3, "{finding}");
+        for phrase in ["the producers of orders disagree", "run split-keys", "--exclude NAME"] {
+            assert_contains(&sampled.report, phrase);
+        }
+        assert_eq!(commands::split_keys(&topic)?.exit_code, 0);
+    }
+
+    assert_eq!(commands::scan(&History::new([JAVA]).to_topic()?.sample())?.exit_code, 0);
+    Ok(())
+}
