@@ -16,6 +16,9 @@ var (
 	ErrUnknownPartitioner error = &Error{ID: "unknown_partitioner"}
 	// ErrRefused means that the partitioner's own client fails with this key too.
 	ErrRefused error = &Error{ID: "refused"}
+	// ErrKeyNotHashed means that the partitioner is that of a tool that hashes something other than
+	// the key, such as Maxwell. The text names the rule to use with that value.
+	ErrKeyNotHashed error = &Error{ID: "key_not_hashed"}
 	// ErrKeyRange means that a key is longer than 1 GiB.
 	ErrKeyRange error = &Error{ID: "key_range"}
 	// ErrUnknownUnassigned means that [WithUnassigned] has no such choice.

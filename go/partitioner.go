@@ -15,6 +15,8 @@ type Partitioner struct {
 	shortcut int32
 
 	hashedInput, inputSetting string
+	// keyNotHashed is the result of CheckHashesKey.
+	keyNotHashed error
 
 	leavesNil, leavesEmpty, leavesOthers bool
 	leavesToClient                       bool
@@ -77,7 +79,7 @@ func (p *Partitioner) Name() string {
 }
 
 // HashedInput returns what the client hashes: "key", or another input such as "database" or
-// "partition_key". [Partitioner.Partition] hashes the bytes that it gets, so pass it this input.
+// "partition_key".
 func (p *Partitioner) HashedInput() string {
 	return p.hashedInput
 }
@@ -88,10 +90,17 @@ func (p *Partitioner) InputSetting() string {
 	return p.inputSetting
 }
 
+// CheckHashesKey returns [ErrKeyNotHashed] for a tool that never hashes the record's key, and
+// otherwise nil. The adapters for Kafka clients panic with this error.
+func (p *Partitioner) CheckHashesKey() error {
+	return p.keyNotHashed
+}
+
 // Partition returns the partition of a key, from 0 to partitions-1, or [Unassigned]. It allocates
 // nothing for keys of up to 32 KiB.
 //
-// The errors are [ErrPartitionCount], [ErrRefused], [ErrUnassigned] and [ErrKeyRange].
+// The errors are [ErrPartitionCount], [ErrRefused], [ErrKeyNotHashed], [ErrUnassigned] and
+// [ErrKeyRange].
 func (p *Partitioner) Partition(key []byte, partitions int) (int, error) {
 	return place(p, key, key != nil, partitions)
 }
@@ -130,6 +139,9 @@ func find(core *instance, name, choice string) (*Partitioner, error) {
 	p.shortcut = core.module.Xshortcut(handle)
 	core.module.Xhashed_input(handle)
 	p.hashedInput, p.inputSetting, _ = strings.Cut(core.reply(), "\n")
+	if core.module.Xcheck_hashes_key(handle) == failed {
+		p.keyNotHashed = core.failure()
+	}
 	return p, nil
 }
 

@@ -66,6 +66,9 @@ func TestErrorsHaveTheIDsAndTextsOfEveryLanguage(t *testing.T) {
 			_, err = copartition.Partition([]byte("a"), 6, row.Name)
 		case "refused":
 			wanted = copartition.ErrRefused
+			if row.ID == "key_not_hashed" {
+				wanted = copartition.ErrKeyNotHashed
+			}
 			_, err = copartition.Partition(key, int(row.Partitions), row.Partitioner)
 		case "unknown_unassigned":
 			wanted = copartition.ErrUnknownUnassigned
@@ -85,7 +88,7 @@ func TestErrorsHaveTheIDsAndTextsOfEveryLanguage(t *testing.T) {
 		}
 		ran[wanted] = true
 	}
-	if len(ran) != 5 {
+	if len(ran) != 6 {
 		t.Errorf("only %d kinds of errors", len(ran))
 	}
 }

@@ -17,8 +17,6 @@
  *           non-NULL pointer with length 0 is an empty key. Clients can treat the two differently.
  *           Pass UTF-8 strings as they are. Serialize numbers and UUIDs with the cop_key_
  *           functions. A record is "unassigned" if its key does not determine the partition.
- *           For a tool that does not hash the key, such as Maxwell, pass the value that it hashes:
- *           see cop_partitioner_hashed_input.
  * Strings   Names, group ids and messages are NUL-terminated UTF-8.
  * NULL      A pointer may be NULL only where the function's comment allows it. Otherwise a function
  *           with a cop_status returns COP_STATUS_NULL_POINTER. cop_partitioner_find returns NULL
@@ -120,6 +118,11 @@ typedef enum {
    * The program already has 256 different callbacks for librdkafka.
    */
   COP_STATUS_TOO_MANY_CALLBACKS = 9,
+  /**
+   * The partitioner is that of a tool that never hashes the record's key, such as Maxwell.
+   * cop_partitioner_why names the rule to use with the value that it hashes.
+   */
+  COP_STATUS_KEY_NOT_HASHED = 10,
 } cop_status;
 
 #ifdef __cplusplus
@@ -152,7 +155,8 @@ const cop_partitioner *cop_partitioner_find(const char *name);
  * - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
  * - COP_STATUS_NULL_POINTER if `out` is NULL;
  * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
- * - COP_STATUS_REFUSED if the client itself rejects such a key.
+ * - COP_STATUS_REFUSED if the client itself rejects such a key;
+ * - COP_STATUS_KEY_NOT_HASHED for a tool that hashes something else, such as Maxwell.
  */
 COP_NODISCARD
 cop_status cop_partition(const cop_partitioner *partitioner,
@@ -406,7 +410,7 @@ extern "C" {
 const char *cop_version(void);
 
 /**
- * Writes an error message that explains why `name` was not found, and suggests similar names.
+ * Writes an error message that explains why `name` gives no partitions, and what to use instead.
  *
  * ```c
  * char message[200];
@@ -416,7 +420,7 @@ const char *cop_version(void);
  *
  * Like snprintf, writes at most `size` bytes to `out`, including a terminating NUL. `out` may be
  * NULL if `size` is 0. Returns the length of the complete message without the NUL, or 0 if the
- * name is known. The function allocates memory and frees it before it returns.
+ * name works. The function allocates memory and frees it before it returns.
  */
 size_t cop_partitioner_why(const char *name, char *out, size_t size);
 
@@ -480,7 +484,8 @@ const cop_partitioner *cop_partitioner_at(size_t index);
  * unchanged and returns:
  * - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
  * - COP_STATUS_NULL_POINTER if `key` or `out` is NULL;
- * - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits.
+ * - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits;
+ * - COP_STATUS_KEY_NOT_HASHED for a tool that hashes something else, such as Maxwell.
  */
 COP_NODISCARD
 cop_status cop_hash(const cop_partitioner *partitioner,
@@ -584,7 +589,8 @@ void cop_keys_set_validity(cop_keys *keys, const uint8_t *bits, size_t bits_len,
  * - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
  * - COP_STATUS_OUTPUT_LENGTH if `out_len` is less than the number of keys, or `out` is misaligned;
  * - COP_STATUS_OFFSETS if an offset is out of bounds, or the validity bitmap is too short;
- * - COP_STATUS_REFUSED if the client itself rejects one of the keys.
+ * - COP_STATUS_REFUSED if the client itself rejects one of the keys;
+ * - COP_STATUS_KEY_NOT_HASHED for a tool that hashes something else, such as Maxwell.
  */
 COP_NODISCARD
 cop_status cop_partition_batch(const cop_partitioner *partitioner,

@@ -113,10 +113,7 @@ class partitioner {
      */
     explicit partitioner(const std::string &name) : handle_(cop_partitioner_find(name.c_str())) {
         if (handle_ == nullptr) {
-            std::string message(cop_partitioner_why(name.c_str(), nullptr, 0) + 1, '\0');
-            cop_partitioner_why(name.c_str(), message.data(), message.size());
-            message.pop_back(); // The terminating NUL.
-            throw error(COP_STATUS_UNKNOWN_PARTITIONER, message);
+            throw error(COP_STATUS_UNKNOWN_PARTITIONER, explain(name.c_str()));
         }
     }
 
@@ -194,6 +191,22 @@ class partitioner {
     const cop_partitioner *get() const noexcept { return handle_; }
 
   private:
+    /** Returns the message of cop_partitioner_why. */
+    static std::string explain(const char *name) {
+        std::string message(cop_partitioner_why(name, nullptr, 0) + 1, '\0');
+        cop_partitioner_why(name, message.data(), message.size());
+        message.pop_back(); // The terminating NUL.
+        return message;
+    }
+
+    /** Like copartition::check, but names the rule for a tool that never hashes the key. */
+    void check(cop_status status) const {
+        if (status == COP_STATUS_KEY_NOT_HASHED) {
+            throw error(status, explain(cop_partitioner_name(handle_)));
+        }
+        copartition::check(status);
+    }
+
     /** Converts a key to a view, or to std::nullopt if it is a null key or a null C string. */
     static std::optional<std::string_view> to_view(std::optional<std::string_view> key) {
         return key;

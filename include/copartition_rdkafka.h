@@ -45,7 +45,7 @@ static inline cop_status cop_rdkafka_prepare_(const void *target, const char *na
                                            rd_kafka_msg_partitioner_random,
                                            rd_kafka_topic_partition_available, callback);
     }
-    if (status == COP_STATUS_UNKNOWN_PARTITIONER) {
+    if (status == COP_STATUS_UNKNOWN_PARTITIONER || status == COP_STATUS_KEY_NOT_HASHED) {
         cop_partitioner_why(name, errstr, errstr_size);
     } else if (status != COP_STATUS_OK && errstr != NULL) {
         snprintf(errstr, errstr_size, "%s", cop_status_message(status));

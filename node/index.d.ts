@@ -20,10 +20,7 @@
  * name of a setting, a class or a rule; {@link partitioners} lists them. Java gives every key
  * but a null key a partition, so with `java` the result's type is `number`.
  *
- * For a tool that does not hash the key, such as Maxwell, pass the value that it hashes as `key`:
- * see {@link Partitioner.hashedInput}.
- *
- * @throws RangeError `partition_count`, `unknown_partitioner` or `refused`
+ * @throws RangeError `partition_count`, `unknown_partitioner`, `refused` or `key_not_hashed`
  * @throws TypeError `key_type`; `unknown_partitioner` if `partitioner` is not a string
  * @example
  * partition('user-3', 6) // 5
@@ -180,6 +177,7 @@ export type Bytes = typeof globalThis extends { Buffer: { alloc(size: number): i
  *   a `TypeError` if it is not a string
  * - `unknown_client` (`RangeError`): no client has this name; the message suggests some
  * - `refused` (`RangeError`): the client itself refuses such a key
+ * - `key_not_hashed` (`RangeError`): the partitioner is that of a tool that hashes something else
  * - `no_hash` (`RangeError`): the partitioner has no 32-bit hash
  * - `offsets` (`RangeError`): an invalid column of keys, such as offsets outside its bytes
  * - `unknown_unassigned`, `unassigned`, `count_unknown` (`RangeError`): only from the partitioners
@@ -259,9 +257,6 @@ export interface NumberOptions extends BatchOptions {
 /**
  * A format that converts text or a number to key bytes; `int` and `long` are Java's serializers.
  * A format parses bytes as text, so leave it out for a key that is already serialized.
- *
- * `json` only puts text in JSON's quotes: for a number or an object, pass the serialized JSON without
- * a format. Do that also for Python's `json.dumps`, which escapes text that is not ASCII.
  */
 export type KeyFormat =
   | 'utf8'
@@ -275,7 +270,7 @@ export type KeyFormat =
   | 'float'
   | 'double'
   | 'boolean'
-  | 'json'
+  | 'json-string'
   | 'kafkajs-number'
 
 /** The result of {@link Partitioner.countBatch}. */
@@ -1142,7 +1137,7 @@ export namespace key {
   interface Plain {
     form:
       | 'utf8'
-      | 'json'
+      | 'json-string'
       | 'uuid'
       | 'boolean'
       | 'short'
@@ -1348,6 +1343,7 @@ export type ErrorCode =
   | 'key_type'
   | 'key_range'
   | 'refused'
+  | 'key_not_hashed'
   | 'no_hash'
   | 'offsets'
   | 'input'

@@ -12,7 +12,12 @@ import (
 // Unassigned records go where franz-go's default sends records without a key, unless
 // [copartition.WithUnassigned] says otherwise. franz-go takes no error from a partitioner: a record
 // that this one refuses fails with "invalid record partitioning choice of -1".
+//
+// It panics if [copartition.Partitioner.CheckHashesKey] fails.
 func Partitioner(p *copartition.Partitioner) kgo.Partitioner {
+	if err := p.CheckHashesKey(); err != nil {
+		panic(err)
+	}
 	return partitioner{p}
 }
 

@@ -1,6 +1,7 @@
 package copfranz_test
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 
@@ -76,4 +77,14 @@ func TestUnassignedRecordsGoWhereTheChoiceSays(t *testing.T) {
 	if got := forTopic("java", "error").Partition(&kgo.Record{}, 3); got != -1 {
 		t.Errorf("error: got %d", got)
 	}
+}
+
+func TestAToolThatNeverHashesTheKeyIsRefusedAtCreation(t *testing.T) {
+	maxwell := copartition.MustNew("maxwell")
+	defer func() {
+		if err, _ := recover().(error); !errors.Is(err, copartition.ErrKeyNotHashed) {
+			t.Errorf("got %v", err)
+		}
+	}()
+	copfranz.Partitioner(maxwell)
 }

@@ -14,7 +14,12 @@ import (
 // Unassigned records go to one partition after the other, as with kafka-go's default, unless
 // [copartition.WithUnassigned] says otherwise. kafka-go takes no error from a balancer: a record
 // that this one refuses gets the partition -1, and fails because there is no such partition.
+//
+// It panics if [copartition.Partitioner.CheckHashesKey] fails.
 func Balancer(p *copartition.Partitioner) kafka.Balancer {
+	if err := p.CheckHashesKey(); err != nil {
+		panic(err)
+	}
 	return &balancer{keyed: p, leavesToClient: p.NewAssigner() == nil}
 }
 

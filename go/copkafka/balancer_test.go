@@ -1,6 +1,7 @@
 package copkafka_test
 
 import (
+	"errors"
 	"fmt"
 	"sync"
 	"sync/atomic"
@@ -87,4 +88,14 @@ func TestAForbiddenRecordGetsNoPartition(t *testing.T) {
 	if got := balancer("java", "error").Balance(kafka.Message{}, 0, 1); got != -1 {
 		t.Error(got)
 	}
+}
+
+func TestAToolThatNeverHashesTheKeyIsRefusedAtCreation(t *testing.T) {
+	maxwell := copartition.MustNew("maxwell")
+	defer func() {
+		if err, _ := recover().(error); !errors.Is(err, copartition.ErrKeyNotHashed) {
+			t.Errorf("got %v", err)
+		}
+	}()
+	copkafka.Balancer(maxwell)
 }

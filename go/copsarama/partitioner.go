@@ -12,7 +12,12 @@ import (
 // An unassigned record goes to a random partition that has a leader, as with Sarama's default,
 // unless [copartition.WithUnassigned] says otherwise. A record that the partitioner refuses fails
 // with a [copartition.Error].
+//
+// It panics if [copartition.Partitioner.CheckHashesKey] fails.
 func Partitioner(p *copartition.Partitioner) sarama.PartitionerConstructor {
+	if err := p.CheckHashesKey(); err != nil {
+		panic(err)
+	}
 	return func(topic string) sarama.Partitioner {
 		if assigner := p.NewAssigner(); assigner != nil {
 			return &topicPartitioner{keyed: p, assigner: assigner}

@@ -96,3 +96,13 @@ func TestTheErrorOfAnEncoderIsTheErrorOfTheRecord(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestAToolThatNeverHashesTheKeyIsRefusedAtCreation(t *testing.T) {
+	maxwell := copartition.MustNew("maxwell")
+	defer func() {
+		if err, _ := recover().(error); !errors.Is(err, copartition.ErrKeyNotHashed) {
+			t.Errorf("got %v", err)
+		}
+	}()
+	copsarama.Partitioner(maxwell)
+}

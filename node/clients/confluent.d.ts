@@ -35,7 +35,7 @@ export function setPartitioner<P extends Producer>(producer: P, options: TopicsO
  * similar methods wait for them until their own timeout. If one fails in a transaction, `commit`
  * rejects.
  *
- * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
+ * @throws RangeError `unknown_partitioner`, `key_not_hashed`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer, a test double or other options
  * @throws TypeError `input` if `setPartitioner` was already called for the producer, or if a name
  * beside `topics` contradicts its setting `partitioner`. Before `connect`, the setting is unknown,

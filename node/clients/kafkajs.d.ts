@@ -33,7 +33,7 @@ export interface Partitioner {
  * silently), `count_unknown` if the metadata does not have every partition, `unassigned` and
  * `refused`.
  *
- * @throws RangeError `unknown_partitioner` or `unknown_unassigned`
+ * @throws RangeError `unknown_partitioner`, `key_not_hashed` or `unknown_unassigned`
  * @throws TypeError `key_type` for other options; and the errors above if the argument is not a
  * string
  * @example

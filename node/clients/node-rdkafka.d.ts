@@ -49,7 +49,7 @@ export function setPartitioner<P extends Producer>(producer: P, options: TopicsO
  * `HighLevelProducer` passes all these errors to its callback. After `count_unknown`,
  * `commitTransaction` fails unless a later record to that topic was accepted.
  *
- * @throws RangeError `unknown_partitioner`, `unknown_unassigned` or `key_range`
+ * @throws RangeError `unknown_partitioner`, `key_not_hashed`, `unknown_unassigned` or `key_range`
  * @throws TypeError `key_type` for another producer, a test double or other options
  * @throws TypeError `input` if `setPartitioner` was already called for the producer, or if a name
  * beside `topics` contradicts its setting `partitioner`

@@ -33,7 +33,7 @@ export type Partitioner = (
  * The partitioner throws `count_unknown`, `unassigned` and `refused`, and so does `send`: use `try` and `await`.
  * In older clients, which do not pass the key, it throws `key_type`.
  *
- * @throws RangeError `unknown_partitioner` or `unknown_unassigned`
+ * @throws RangeError `unknown_partitioner`, `key_not_hashed` or `unknown_unassigned`
  * @throws TypeError `key_type` for other options; and the errors above if the argument is not a
  * string
  * @example

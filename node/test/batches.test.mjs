@@ -11,6 +11,7 @@ import { test } from 'node:test'
 import { Worker } from 'node:worker_threads'
 import * as analysis from 'copartition'
 import { key, Partitioner, partition } from 'copartition'
+import { acceptedName } from './accepted_name.mjs'
 import { requireDev, vectors } from './checkout.mjs'
 
 const arrow = requireDev('apache-arrow')
@@ -69,9 +70,13 @@ test('all vectors are placed as columns, packed and in an array', (t) => {
       const placed = rows.filter((row) => row[source] && !row[source].includes('refused'))
       const keys = placed.map(({ key }) => bytes(key))
       const column = packed(keys)
+      const accepted = acceptedName(source)
       partitions.forEach((n, at) => {
-        const by = new Partitioner(source, n)
-        const wanted = placed.map((row) => row[source][at])
+        const by = new Partitioner(accepted, n)
+        // A tool's rule gives a null key no partition.
+        const wanted = placed.map((row) =>
+          row.key === null && accepted !== source ? null : row[source][at],
+        )
         const typed = Int32Array.from(wanted, (partition) => partition ?? -1)
         assert.deepEqual(by.partitionBatch(column), typed, `${name} ${source} ${n}`)
         assert.deepEqual(by.partitionBatch(keys), wanted, `${name} ${source} ${n}`)

@@ -8,7 +8,7 @@ import { requireDev } from './checkout.mjs'
 
 const arrow = requireDev('apache-arrow')
 const java = new Partitioner('java', 1000)
-const FORMATS = [undefined, 'utf8', 'long', 'int', 'hex', 'double', 'boolean', 'json']
+const FORMATS = [undefined, 'utf8', 'long', 'int', 'hex', 'double', 'boolean', 'json-string']
 const field = new arrow.Field('id', new arrow.Int32(), true)
 const entries = new arrow.Field('entries', new arrow.Struct([field, field]))
 // The constructor arguments of the Arrow types that need some.

@@ -8,6 +8,7 @@ import { createRequire } from 'node:module'
 import { test } from 'node:test'
 import { runInNewContext } from 'node:vm'
 import * as copartition from 'copartition'
+import { acceptedName } from './accepted_name.mjs'
 
 const { Partitioner, assign, key, murmur2, partition, partitioners } = copartition
 const java = new Partitioner('java', 6)
@@ -118,8 +119,11 @@ test('each function of key takes as many arguments as the native one', () => {
 })
 
 test('the hint for an invalid key depends on the requested key format', () => {
-  const json = { keyFormat: 'json' }
-  const hint = { code: 'key_type', message: /JSON\.stringify.* digits, without keyFormat: 'json'/ }
+  const json = { keyFormat: 'json-string' }
+  const hint = {
+    code: 'key_type',
+    message: /JSON\.stringify.* digits, without keyFormat: 'json-string'/,
+  }
   for (const value of [42, 42n, true, { id: 1 }, [1, 2], new Date(0)]) {
     assert.throws(() => partition(value, 12, json), hint)
     assert.throws(() => murmur2(value, json), hint)
@@ -143,7 +147,7 @@ test('each name selects its own partitioner, even after the cache of names overf
     { length: 1500 },
     (_, patch) => `kafkajs@${1 + (patch % 2)}.0.${patch}`,
   )
-  const names = [...partitioners().map(({ name }) => name), ...versions]
+  const names = [...partitioners().map(({ name }) => acceptedName(name)), ...versions]
   for (const name of [...names, ...names]) {
     assert.equal(partition('user-3', 997, name), new Partitioner(name, 997).partition('user-3'))
     assert.throws(() => partition('user-3', 997, 'jaba'), { code: 'unknown_partitioner' })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { inspect } from 'node:util'
 import { partition, Partitioner, partitioners } from 'copartition'
+import { acceptedName } from './accepted_name.mjs'
 
 test('a partitioner shows its name, count and policies', () => {
   const shown = {
@@ -71,7 +72,7 @@ test('a partitioner says what it hashes', () => {
   for (const { hashedInput, inputSetting } of [maxwell, row]) {
     assert.deepEqual([hashedInput, inputSetting], ['database', 'producer_partition_by'])
   }
-  assert.equal(maxwell.partition('shop'), 2)
+  assert.equal(partition('shop', 20, acceptedName('maxwell')), 2)
 })
 
 test('every partitioner is found by its name and its aliases', () => {
@@ -84,7 +85,11 @@ test('every partitioner is found by its name and its aliases', () => {
         [found.name, keyed, emptyKey, nullKey],
         [row.name, row.keyed, row.emptyKey, row.nullKey],
       )
-      assert.equal(partition('a', 7, name), new Partitioner(row.name, 7).partition('a'))
+      if (acceptedName(name) === name) {
+        assert.equal(partition('a', 7, name), new Partitioner(row.name, 7).partition('a'))
+      } else {
+        assert.throws(() => partition('a', 7, name), { code: 'key_not_hashed' })
+      }
       names += 1
     }
   }

@@ -68,6 +68,17 @@ const DROP_INS = {
 const RECORDED = [...answers()].filter(([, key, count]) => key?.length > 0 && count === COUNT)
 
 for (const [client, open] of Object.entries(DROP_INS)) {
+  test(`${client}: a tool that never hashes the key and an ambiguous name are refused`, () => {
+    for (const [name, code] of [
+      ['maxwell', 'key_not_hashed'],
+      ['materialize', 'key_not_hashed'],
+      ['confluent-kafka-javascript', 'unknown_partitioner'],
+    ]) {
+      assert.throws(() => open(name), { code })
+      assert.throws(() => open('java', { topics: { orders: name } }), { code })
+    }
+  })
+
   test(`${client}: each topic gets the partitions of the real client that it names`, async () => {
     const topics = { orders: 'librdkafka:fnv1a_random', ['__proto__']: 'pykafka:hashing' }
     const place = open('java', { topics })

@@ -439,7 +439,7 @@ def test_numbers_are_the_bytes_that_their_serializer_writes(format: str) -> None
     text = [str(it) for it in (7 if it is None else it for it in values)]
     column = Column(format.encode(), [None, rows], 5)
     assert java.partition_batch(column, key_format="utf8").to_list() == java.partition_batch(text)
-    for other in (None, "hex", "uuid", "boolean", "json"):
+    for other in (None, "hex", "uuid", "boolean", "json-string"):
         with pytest.raises(copartition.KeyTypeError, match="got integers"):
             java.partition_batch(Column(format.encode(), [None, rows], 5), key_format=other)
 

@@ -7,7 +7,7 @@ import subprocess
 import sys
 import time
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
@@ -272,8 +272,14 @@ def test_producers_are_made_like_the_clients_own(murmur2: str) -> None:
         assert dict(delivered.of(producer)) == USERS
 
 
-def test_each_partitioner_places_and_refuses_as_it_does_outside_the_client() -> None:
-    def check(name: str) -> None:
+def test_each_partitioner_places_and_refuses_as_it_does_outside_the_client(
+    accepted_name: Callable[[str], str],
+) -> None:
+    def check(listed: str) -> None:
+        name = accepted_name(listed)
+        if name != listed:
+            with pytest.raises(copartition.Error, match="not the record's key"):
+                confluent.Producer(MOCK, partitioner=listed)
         producer = confluent.Producer(MOCK, partitioner=name)
         delivered = Delivered()
         expected = {}

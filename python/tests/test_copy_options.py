@@ -2,6 +2,8 @@
 
 import pytest
 
+from copartition.copy._commands.copier import copy
+from copartition.copy._shared.console import CopyError
 from copartition.copy._shared.options import parse_options
 
 
@@ -26,6 +28,15 @@ def test_usage_error_names_unknown_flags_without_their_values(
 ) -> None:
     error = run("b old new --password=zqxjv -x sasl.password=zqxjv", 2, capsys)
     assert "unrecognized arguments: --password -x ...\n" in error
+
+
+@pytest.mark.parametrize("name", ["redpanda-connect", "confluent-kafka-javascript", "kafka-ts@1.3"])
+def test_a_refused_name_says_how_to_continue_a_copy(
+    name: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with pytest.raises(CopyError, match="leave out -P"):
+        copy(parse_options(["-P", name, "", "old", "new"]))
+    assert f'unknown partitioner "{name}"' in capsys.readouterr().err
 
 
 def test_property_may_be_empty() -> None:

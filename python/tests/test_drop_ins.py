@@ -41,19 +41,23 @@ def place(hook: DropIn, key: bytes | None, partitions: int) -> int | str:
 
 
 @make_each
-def test_every_key_is_placed_as_its_client_places_it(make: Make, cases: Counter[str]) -> None:
+def test_every_key_is_placed_as_its_client_places_it(
+    make: Make, cases: Counter[str], accepted_name: Callable[[str], str]
+) -> None:
     ran = partitioners = 0
     for path in VECTORS.glob("*.json"):
         vectors: dict[str, Any] = json.loads(path.read_bytes())
         if "partitions" not in vectors:
             continue
         for name in vectors["sources"]:
-            hook = make(name, unassigned="error")
+            accepted = accepted_name(name)
+            hook = make(accepted, unassigned="error")
             partitioners += 1
             for row in vectors["rows"]:
                 key = None if row["key"] is None else bytes.fromhex(row["key"])
                 for n, expected in zip(vectors["partitions"], row.get(name, ()), strict=False):
-                    wanted = "unassigned" if expected is None else expected
+                    is_unassigned = expected is None or (key is None and accepted != name)
+                    wanted = "unassigned" if is_unassigned else expected
                     assert place(hook, key, n) == wanted, (name, n, row["key"])
                     ran += 1
     assert partitioners >= 60

@@ -243,7 +243,7 @@ def test_ambiguous_bytes_have_all_their_candidates() -> None:
     cases: list[tuple[bytes | str, list[str]]] = [
         ("", ["utf8"]),
         ("user-3", ["utf8"]),
-        ('"user-3"', ["utf8", "json", "long", "double"]),
+        ('"user-3"', ["utf8", "json-string", "long", "double"]),
         (key.long(42), ["long", "double", "schema-id-prefix", "schema-id-prefix-protobuf"]),
         (key.boolean(True), ["boolean"]),
         (key.uuid(UUID), ["utf8", "uuid"]),
@@ -307,7 +307,7 @@ def test_candidates_are_values() -> None:
         "message_indexes=None, start=None, end=None)"
     )
     with pytest.raises(AttributeError):
-        one.form = "json"  # type: ignore[misc]
+        one.form = "json-string"  # type: ignore[misc]
     with pytest.raises(TypeError):
         Candidate()
 

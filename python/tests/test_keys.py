@@ -181,7 +181,7 @@ def assert_hint_everywhere(key: Any, key_format: Any, hint: str) -> None:
     "key", [42, 1.5, True, {"id": 1}, [1, 2], decimal.Decimal("1.50"), datetime.date(2026, 1, 2)]
 )
 def test_the_hint_for_json_leads_to_the_partition_of_a_json_producer(key: object) -> None:
-    assert_hint_everywhere(key, "json", f'{FOR_JSON}, without key_format="json"')
+    assert_hint_everywhere(key, "json-string", f'{FOR_JSON}, without key_format="json-string"')
     expected = (murmur2(json.dumps(key, default=str).encode()) & 0x7FFFFFFF) % 997
     assert copartition.partition(json.dumps(key, default=str), 997) == expected
 

@@ -5,6 +5,7 @@ import gc
 import pickle
 import sys
 from typing import Any
+from collections.abc import Callable
 
 import pytest
 
@@ -37,7 +38,9 @@ def test_partitioners_have_no_order() -> None:
 
 
 @pytest.mark.parametrize("info", copartition.partitioners(), ids=lambda info: info.name)
-def test_every_partitioner_survives_pickle_copy_and_repr(info: copartition.PartitionerInfo) -> None:
+def test_every_partitioner_survives_pickle_copy_and_repr(
+    info: copartition.PartitionerInfo, accepted_name: Callable[[str], str]
+) -> None:
     partitioner = Partitioner(info.name, 12)
     protocols = range(pickle.HIGHEST_PROTOCOL + 1)
     copies: list[Partitioner] = [
@@ -49,12 +52,16 @@ def test_every_partitioner_survives_pickle_copy_and_repr(info: copartition.Parti
     for again in copies:
         assert again == partitioner
         assert (again.name, again.partitions) == (info.name, 12)
-        assert again.partition("user-3") == partitioner.partition("user-3")
+        if accepted_name(info.name) == info.name:
+            assert again.partition("user-3") == partitioner.partition("user-3")
+        else:
+            with pytest.raises(copartition.Error, match="not the record's key"):
+                again.partition("user-3")
 
 
 @pytest.mark.parametrize("info", copartition.partitioners(), ids=lambda info: info.name)
 def test_every_partitioner_has_the_policies_that_the_list_says(
-    info: copartition.PartitionerInfo,
+    info: copartition.PartitionerInfo, accepted_name: Callable[[str], str]
 ) -> None:
     partitioner = Partitioner(info.name, 12)
     assert (partitioner.keyed, partitioner.empty_key, partitioner.null_key) == (
@@ -62,6 +69,13 @@ def test_every_partitioner_has_the_policies_that_the_list_says(
         info.empty_key,
         info.null_key,
     )
+    if accepted_name(info.name) != info.name:
+        assert accepted_name(info.name) == info.keyed
+        for key in ("a", "", None):
+            with pytest.raises(copartition.Error, match="not the record's key"):
+                partitioner.partition(key)
+        return
+
     is_unassigned = info.keyed == "caller" or (
         info.keyed.startswith("ignored:") and info.keyed != "ignored:partition_0"
     )

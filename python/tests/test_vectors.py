@@ -2,6 +2,7 @@
 
 import json
 from collections import Counter
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -31,17 +32,24 @@ def place(partitioner: copartition.Partitioner, key: bytes | None) -> int | str 
 
 
 @pytest.mark.parametrize("name", PLACED)
-def test_every_placement_is_the_clients_own(name: str, cases: Counter[str]) -> None:
+def test_every_placement_is_the_clients_own(
+    name: str, cases: Counter[str], accepted_name: Callable[[str], str]
+) -> None:
     vectors = PLACED[name]
     ran = 0
     for row in vectors["rows"]:
         key = None if row["key"] is None else bytes.fromhex(row["key"])
         for client in row.keys() - {"key"}:
-            for partitions, expected in zip(vectors["partitions"], row[client], strict=True):
-                partitioner = copartition.Partitioner(client, partitions)
+            accepted, answers = accepted_name(client), row[client]
+            if accepted != client:
+                assert place(copartition.Partitioner(client, 6), key) == "key_not_hashed"
+                # A rule gives a null key no partition.
+                answers = [None] * len(answers) if key is None else answers
+            for partitions, expected in zip(vectors["partitions"], answers, strict=True):
+                partitioner = copartition.Partitioner(accepted, partitions)
                 assert place(partitioner, key) == expected, (client, partitions, row["key"])
                 if expected != "refused":
-                    assert copartition.partition(key, partitions, client) == expected
+                    assert copartition.partition(key, partitions, accepted) == expected
                 ran += 1
     # Not every client can be asked about every key.
     assert ran >= 90 * len(vectors["sources"])
@@ -57,12 +65,14 @@ def test_every_client_that_is_run_has_vectors() -> None:
     assert run <= proven
 
 
-def test_every_field_case_has_the_partition_that_was_reported() -> None:
+def test_every_field_case_has_the_partition_that_was_reported(
+    accepted_name: Callable[[str], str],
+) -> None:
     rows = read("field_cases.json")["rows"]
     assert len(rows) >= 68
     for row in rows:
         key = bytes.fromhex(row["key"])
-        placed = copartition.partition(key, row["partitions"], row["partitioner"])
+        placed = copartition.partition(key, row["partitions"], accepted_name(row["partitioner"]))
         assert placed == row["partition"], (row["id"], row["source"])
 
 

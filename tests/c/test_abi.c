@@ -39,6 +39,7 @@ static void test_constants(void) {
     CHECK(COP_STATUS_UNKNOWN_UNASSIGNED == 7);
     CHECK(COP_STATUS_UNKNOWN_PARTITIONER == 8);
     CHECK(COP_STATUS_TOO_MANY_CALLBACKS == 9);
+    CHECK(COP_STATUS_KEY_NOT_HASHED == 10);
     CHECK(COP_UNASSIGNED == -1);
     CHECK(COP_UNASSIGNED_CLIENT == 0);
     CHECK(COP_UNASSIGNED_ROUND_ROBIN == 1);
@@ -147,5 +148,5 @@ int main(void) {
     test_constants();
     test_layouts();
     test_functions();
-    return finish_checks("ABI", 86);
+    return finish_checks("ABI", 87);
 }

@@ -74,6 +74,14 @@ int main() {
     const auto unknown = catch_error([] { copartition::partitioner("jaba"); });
     CHECK(unknown.status() == COP_STATUS_UNKNOWN_PARTITIONER);
     CHECK(unknown.what() == std::string("unknown partitioner \"jaba\", did you mean java?"));
+    const copartition::partitioner maxwell("maxwell");
+    for (const auto &refusal :
+         {catch_error([&] { (void)maxwell.partition("shop", 20); }),
+          catch_error([&] { (void)maxwell.partition_batch({"shop"}, 20); }),
+          catch_error([&] { (void)maxwell.hash("shop"); })}) {
+        CHECK(refusal.status() == COP_STATUS_KEY_NOT_HASHED);
+        CHECK(std::string(refusal.what()).find("java-string-abs") != std::string::npos);
+    }
     const auto bad_count = catch_error([&] { (void)java.partition("a", 0); });
     CHECK(bad_count.status() == COP_STATUS_PARTITION_COUNT);
 

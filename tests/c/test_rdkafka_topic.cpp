@@ -91,6 +91,13 @@ static void only_the_opened_topic_changes() {
     const Partitions java = send_with_setting("murmur2_random");
     const auto producer = create_producer({{"partitioner", "fnv1a"}});
     CHECK(fails_with("did you mean java", *producer, "jaba"));
+    CHECK(fails_with("use the partitioner java-string-abs", *producer, "maxwell"));
+    const std::unique_ptr<RdKafka::Conf> conf(RdKafka::Conf::create(RdKafka::Conf::CONF_GLOBAL));
+    char why[512];
+    CHECK(cop_rdkafka_conf_set_partitioner(conf->c_ptr_global(), "maxwell", COP_UNASSIGNED_CLIENT,
+                                           why, sizeof why) == COP_STATUS_KEY_NOT_HASHED);
+    CHECK(strstr(why, "use the partitioner java-string-abs") != nullptr);
+    CHECK(fails_with("redpanda-connect:fnv1a_hash", *producer, "redpanda-connect"));
 
     const auto orders = copartition::open_topic(*producer, "orders", "java");
     CHECK(send_records(*producer, orders.get()) == java);
@@ -225,5 +232,5 @@ int main() {
     a_callback_is_refused_until_it_is_removed<RdKafka::PartitionerKeyPointerCb>(
         "partitioner_key_pointer_cb");
     a_later_topic_configuration_does_not_replace_the_partitioner();
-    return finish_checks("test_rdkafka_topic", 39);
+    return finish_checks("test_rdkafka_topic", 43);
 }

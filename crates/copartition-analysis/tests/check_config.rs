@@ -359,6 +359,8 @@ fn the_java_drop_in_needs_one_valid_partitioner_name_for_all_topics() -> TestRes
     for settings in [
         &[CLASS][..],
         &[CLASS, "copartition.partitioner=jaba"],
+        &[CLASS, "copartition.partitioner=maxwell"],
+        &[CLASS, "copartition.partitioner=redpanda-connect"],
         &[CLASS, NAME, "copartition.partitioner.orders=java"],
         &[CLASS, NAME, "partitioner.class=com.example.Own"],
     ] {

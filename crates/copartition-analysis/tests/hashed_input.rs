@@ -77,7 +77,7 @@ fn place_key(name: &str, key: &[u8], partition_count: u32) -> Result<Placement, 
 fn partition_for_input(name: &str, bytes: &str, partition_count: u32) -> u32 {
     let partitioner = Partitioner::named(name).unwrap();
     partitioner
-        .partition(Some(bytes.as_bytes()), to_partition_count(partition_count))
+        .partition_input(Some(bytes.as_bytes()), to_partition_count(partition_count))
         .unwrap()
         .unwrap()
 }

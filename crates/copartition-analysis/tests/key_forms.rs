@@ -34,7 +34,7 @@ fn a_small_integer_has_every_numeric_form() {
             ("short", "002a"),
             ("float", "42280000"),
             ("double", "4045000000000000"),
-            ("json", "22343222"),
+            ("json-string", "22343222"),
         ])
     );
 }
@@ -44,11 +44,14 @@ fn a_value_has_only_the_forms_that_can_represent_it() {
     let names = |text: &[u8]| -> Vec<String> {
         serialize_in_all_forms(text).into_iter().flat_map(|form| form.names).collect()
     };
-    assert_eq!(names(b"2147483648"), ["utf8", "kafkajs-number", "long", "float", "double", "json"]);
-    assert_eq!(names(b"1e300"), ["utf8", "double", "json", "kafkajs-number"]);
-    assert_eq!(names(b"+1"), ["utf8", "json"]);
-    assert_eq!(names(b"abc"), ["utf8", "json"]);
-    assert_eq!(names(b""), ["utf8", "json"]);
+    assert_eq!(
+        names(b"2147483648"),
+        ["utf8", "kafkajs-number", "long", "float", "double", "json-string"]
+    );
+    assert_eq!(names(b"1e300"), ["utf8", "double", "json-string", "kafkajs-number"]);
+    assert_eq!(names(b"+1"), ["utf8", "json-string"]);
+    assert_eq!(names(b"abc"), ["utf8", "json-string"]);
+    assert_eq!(names(b""), ["utf8", "json-string"]);
     assert_eq!(names(b"\xff"), ["utf8"]);
 }
 
@@ -64,7 +67,7 @@ fn an_integer_too_precise_for_a_double_is_rounded_by_kafkajs_but_exact_as_a_long
 fn a_boolean_and_a_uuid_have_forms_of_their_own() {
     assert_eq!(
         names_and_hex(&serialize_in_all_forms(b"true")),
-        owned_pairs([("utf8", "74727565"), ("boolean", "01"), ("json", "227472756522")])
+        owned_pairs([("utf8", "74727565"), ("boolean", "01"), ("json-string", "227472756522")])
     );
 
     let lowercase = "123e4567-e89b-12d3-a456-426614174000";

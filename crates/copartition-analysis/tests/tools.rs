@@ -31,7 +31,7 @@ fn a_tool_has_the_partitioner_of_its_version_and_back_end() {
         ("nifi", "java"),
         ("kafka-rest", "java"),
         ("strimzi-kafka-bridge", "java"),
-        ("redpanda-connect", "redpanda-connect:fnv1a_hash"),
+        ("benthos:fnv1a_hash", "redpanda-connect:fnv1a_hash"),
         ("redpanda-connect:redpanda", "franz-go"),
         ("redpanda-connect:kafka_franz", "franz-go"),
     ] {

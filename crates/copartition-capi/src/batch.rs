@@ -6,6 +6,7 @@ use core::mem::MaybeUninit;
 
 use copartition::{EmptyKey, Keys, NullKey, PartitionCount, Partitioner, Placement};
 
+use crate::status::check_hashes_key;
 use crate::{cop_keys, cop_status};
 
 /// Computes the partition of each key in a column. This is the batch form of cop_partition.
@@ -28,7 +29,8 @@ use crate::{cop_keys, cop_status};
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
 /// - COP_STATUS_OUTPUT_LENGTH if `out_len` is less than the number of keys, or `out` is misaligned;
 /// - COP_STATUS_OFFSETS if an offset is out of bounds, or the validity bitmap is too short;
-/// - COP_STATUS_REFUSED if the client itself rejects one of the keys.
+/// - COP_STATUS_REFUSED if the client itself rejects one of the keys;
+/// - COP_STATUS_KEY_NOT_HASHED for a tool that hashes something else, such as Maxwell.
 #[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partition_batch(
@@ -94,6 +96,7 @@ pub unsafe extern "C" fn cop_hash_batch(
     // not overlap the keys.
     let out = unsafe { borrow_output(out, out_len, keys.len()) };
     to_status(out.and_then(|out| {
+        check_hashes_key(partitioner)?;
         // An empty batch reports `NoHash` before any output is written, even without a block.
         partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
         // SAFETY: the C caller guarantees that the column's pointers are valid for their lengths
@@ -178,6 +181,7 @@ unsafe fn check_no_key_is_refused(
     keys: &cop_keys,
     count: PartitionCount,
 ) -> Result<(), cop_status> {
+    check_hashes_key(partitioner)?;
     if partitioner.null_key() != NullKey::Refused && partitioner.empty_key() != EmptyKey::Refused {
         return Ok(());
     }

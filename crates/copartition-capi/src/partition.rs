@@ -39,7 +39,8 @@ pub unsafe extern "C" fn cop_partitioner_find(name: *const c_char) -> Option<&'s
 /// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
 /// - COP_STATUS_NULL_POINTER if `out` is NULL;
 /// - COP_STATUS_PARTITION_COUNT if `partitions` is less than 1;
-/// - COP_STATUS_REFUSED if the client itself rejects such a key.
+/// - COP_STATUS_REFUSED if the client itself rejects such a key;
+/// - COP_STATUS_KEY_NOT_HASHED for a tool that hashes something else, such as Maxwell.
 #[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partition(
@@ -95,6 +96,7 @@ unsafe extern "C" fn partition_slow_path(
     let partition = match partitioner.place(unsafe { borrow_bytes(key, len) }, partitions) {
         Placement::Partition(partition) => partition.cast_signed(),
         Placement::Unassigned => unassigned_value(),
+        Placement::Refused if partitioner.hashes_other_input() => return cop_status::KeyNotHashed,
         Placement::Refused => return cop_status::Refused,
     };
     // SAFETY: `out` was checked for NULL, and the caller guarantees that it is writable.

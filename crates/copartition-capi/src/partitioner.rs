@@ -10,7 +10,7 @@ use crate::c_string::{borrow_str, nul_terminated};
 use crate::cop_status;
 use crate::partition::borrow_bytes;
 
-/// Writes an error message that explains why `name` was not found, and suggests similar names.
+/// Writes an error message that explains why `name` gives no partitions, and what to use instead.
 ///
 /// ```c
 /// char message[200];
@@ -20,7 +20,7 @@ use crate::partition::borrow_bytes;
 ///
 /// Like snprintf, writes at most `size` bytes to `out`, including a terminating NUL. `out` may be
 /// NULL if `size` is 0. Returns the length of the complete message without the NUL, or 0 if the
-/// name is known. The function allocates memory and frees it before it returns.
+/// name works. The function allocates memory and frees it before it returns.
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_partitioner_why(
     name: *const c_char,
@@ -28,8 +28,10 @@ pub unsafe extern "C" fn cop_partitioner_why(
     size: usize,
 ) -> usize {
     // SAFETY: the C caller guarantees that `name` is NULL or a NUL-terminated string.
-    let message = match unsafe { borrow_str(name) }.map(Partitioner::named) {
-        Some(Ok(_)) => String::new(),
+    let message = match unsafe { borrow_str(name) }
+        .map(|name| Partitioner::named(name)?.check_hashes_key())
+    {
+        Some(Ok(())) => String::new(),
         Some(Err(error)) => error.to_string(),
         None => "partitioner must be UTF-8 text, got NULL or other bytes".into(),
     };
@@ -136,7 +138,8 @@ pub extern "C" fn cop_partitioner_at(index: usize) -> Option<&'static Partitione
 /// unchanged and returns:
 /// - COP_STATUS_UNKNOWN_PARTITIONER if `partitioner` is NULL;
 /// - COP_STATUS_NULL_POINTER if `key` or `out` is NULL;
-/// - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits.
+/// - COP_STATUS_NO_HASH if the partitioner ignores keys, or its hash is wider than 32 bits;
+/// - COP_STATUS_KEY_NOT_HASHED for a tool that hashes something else, such as Maxwell.
 #[must_use]
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn cop_hash(
@@ -157,6 +160,9 @@ pub unsafe extern "C" fn cop_hash(
         return cop_status::NullPointer;
     }
 
+    if partitioner.hashes_other_input() {
+        return cop_status::KeyNotHashed;
+    }
     let Some(hash) = partitioner.rule().and_then(|rule| rule.hash(key)) else {
         return cop_status::NoHash;
     };

@@ -16,6 +16,7 @@ use copartition::{DropIn, Partitioner, Unassigned};
 
 use crate::cop_status;
 use crate::partition::borrow_bytes;
+use crate::status::check_hashes_key;
 
 /// How a partitioner in librdkafka handles unassigned records, whose key does not determine the
 /// partition.
@@ -222,6 +223,7 @@ impl CallbackSettings {
         random: cop_rdkafka_random,
         available: cop_rdkafka_available,
     ) -> Result<Self, cop_status> {
+        check_hashes_key(partitioner)?;
         let mode = unassigned_from_c(unassigned).ok_or(cop_status::UnknownUnassigned)?;
         if matches!(mode, Unassigned::Client | Unassigned::Sticky) && random.is_none() {
             return Err(cop_status::NullPointer);

@@ -2,7 +2,7 @@
 
 use core::ffi::{CStr, c_char};
 
-use copartition::{Error, ErrorId};
+use copartition::{Error, ErrorId, Partitioner};
 
 use crate::c_string::nul_terminated;
 
@@ -31,6 +31,9 @@ pub enum cop_status {
     UnknownPartitioner = 8,
     /// The program already has 256 different callbacks for librdkafka.
     TooManyCallbacks = 9,
+    /// The partitioner is that of a tool that never hashes the record's key, such as Maxwell.
+    /// cop_partitioner_why names the rule to use with the value that it hashes.
+    KeyNotHashed = 10,
 }
 
 /// Converts the errors of the core's batch functions. All other errors of these functions mean that
@@ -39,11 +42,17 @@ impl From<Error> for cop_status {
     fn from(error: Error) -> Self {
         match error.id() {
             ErrorId::Refused => Self::Refused,
+            ErrorId::KeyNotHashed => Self::KeyNotHashed,
             ErrorId::NoHash => Self::NoHash,
             ErrorId::OutputLength => Self::OutputLength,
             _ => Self::Offsets,
         }
     }
+}
+
+/// Like [`Partitioner::check_hashes_key`], but does not allocate a message.
+pub(crate) fn check_hashes_key(partitioner: &Partitioner) -> Result<(), cop_status> {
+    if partitioner.hashes_other_input() { Err(cop_status::KeyNotHashed) } else { Ok(()) }
 }
 
 /// Returns an English message for a status. The message is lowercase and has no final period.
@@ -57,7 +66,7 @@ pub extern "C" fn cop_status_message(status: u32) -> *const c_char {
 }
 
 /// The message of each [`cop_status`], indexed by its numeric value.
-static MESSAGES: [&CStr; 10] = [
+static MESSAGES: [&CStr; 11] = [
     c"ok",
     error_message!(ErrorId::PartitionCount),
     error_message!(ErrorId::Refused),
@@ -68,6 +77,7 @@ static MESSAGES: [&CStr; 10] = [
     error_message!(ErrorId::UnknownUnassigned),
     error_message!(ErrorId::UnknownPartitioner),
     c"a program can have 256 different callbacks: for more, pass each record its cop_partition",
+    error_message!(ErrorId::KeyNotHashed),
 ];
 
 /// Converts the core's message for an [`ErrorId`] to a `&'static CStr` at compile time.

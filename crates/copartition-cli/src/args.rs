@@ -5,7 +5,7 @@
 
 use std::ffi::OsString;
 
-use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{ArgAction, Args, ValueEnum};
 use copartition::key::KeyFormat;
 use copartition::{CLIENTS, Client, Error, PartitionCount, Resolved, resolve};
@@ -100,9 +100,8 @@ impl KeyArgs {
 #[derive(Args, Default)]
 pub(crate) struct KeyFormatArg {
     /// How to serialize the key's text to bytes. Numbers are big-endian, uuid is 36 characters as
-    /// in Java, and uuid-bytes is 16 bytes. json only quotes the text, so use utf8 for JSON that is
-    /// already serialized. `copartition key` compares the formats
-    #[arg(long, value_name = "FORMAT", default_value = "utf8", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    /// in Java, and uuid-bytes is 16 bytes. `copartition key` compares the formats
+    #[arg(long, value_name = "FORMAT", default_value = "utf8", value_parser = key_format_parser())]
     pub(crate) key_format: KeyFormat,
 }
 
@@ -372,6 +371,15 @@ pub(crate) fn parse_non_negative(text: &str) -> Result<usize, &'static str> {
 pub(crate) fn parse_positive(text: &str) -> Result<usize, &'static str> {
     let number = parse_unsigned(text.as_bytes()).filter(|number| *number > 0);
     number.ok_or("must be an integer of 1 or more")
+}
+
+/// Returns the `value_parser` for a key format.
+pub(crate) fn key_format_parser() -> impl TypedValueParser<Value = KeyFormat> {
+    // For `json`, clap would suggest only `json-string`, which is wrong for a key that is JSON
+    // already. As a hidden value, it gets the core's error instead.
+    let names = KeyFormat::ALL.map(|format| PossibleValue::new(format.name()));
+    PossibleValuesParser::new(names.into_iter().chain([PossibleValue::new("json").hide(true)]))
+        .try_map(|name| KeyFormat::from_option("the format", &name))
 }
 
 /// Returns a `value_parser` for an enum of another crate, which cannot derive [`ValueEnum`]. The

@@ -8,7 +8,7 @@ use copartition::key::KeyFormat;
 use copartition_analysis::{KeyOptions, KeyWrapping};
 
 use crate::args::{
-    FormatArg, KeyDisplayArgs, PartitionerArg, ReportArgs, name_parser, parse_partition_count,
+    FormatArg, KeyDisplayArgs, PartitionerArg, ReportArgs, key_format_parser, parse_partition_count,
 };
 use crate::error::{CliError, CliResult};
 use crate::html_page::HtmlArg;
@@ -30,7 +30,7 @@ pub(crate) struct KeyFormsArgs {
     #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
     pub(crate) texts: Vec<OsString>,
     /// How to serialize the text to key bytes, like --key-format in other commands
-    #[arg(long = "as", value_name = "FORMAT", default_value = "utf8", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    #[arg(long = "as", value_name = "FORMAT", default_value = "utf8", value_parser = key_format_parser())]
     pub(crate) key_format: KeyFormat,
     /// The indexes of the Protobuf message in its .proto file, such as 0 or 2,1. Requires
     /// --schema-id
@@ -145,7 +145,7 @@ const EXAMPLES: &str = r"Examples:
           3  float                 42280000          Java's FloatSerializer
           4  double                4045000000000000  DoubleSerializer of Java
                                                      and confluent_kafka
-          4  json                  22343222          a string as JSON:
+          4  json-string           22343222          a string as JSON:
                                                      JSON.stringify,
                                                      confluent_kafka's
                                                      JSONSerializer since 2.11

@@ -92,9 +92,10 @@ fn place_one_by_one(
         let location = || source.location(record.line);
         let placement =
             placer.place(record.key).map_err(|error| error.with_context(&location()))?;
-        // `partition` returns the client's reason for refusing the key.
+        // `partition_input` returns the client's reason for refusing the key.
         if placement == Placement::Refused
-            && let Err(error) = placer.partitioner().partition(record.key, placer.partition_count)
+            && let Err(error) =
+                placer.partitioner().partition_input(record.key, placer.partition_count)
         {
             return Err(CliError::Message(format!("{}: {error}", location())));
         }

@@ -226,8 +226,9 @@ fn place_stdin_keys(args: &WhereArgs, placer: &KeyPlacer, output: &mut Output) -
 
     let Some(RefusedKey { line, key }) = first_refused else { return Ok(ExitCode::SUCCESS) };
     output.flush()?;
-    // `partition` returns the client's reason for refusing the key.
-    if let Err(error) = placer.partitioner().partition(key.as_deref(), placer.partition_count) {
+    // `partition_input` returns the client's reason for refusing the key.
+    if let Err(error) = placer.partitioner().partition_input(key.as_deref(), placer.partition_count)
+    {
         print_note(&format!("stdin:{line}: {error}"));
     }
     Ok(ExitCode::from(EXIT_ERROR))

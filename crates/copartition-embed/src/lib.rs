@@ -36,5 +36,7 @@ mod shortcut;
 
 pub use assigner::{assign, assigner_size, start_assigner};
 pub use memory::{reply_address, reply_length, reserve};
-pub use partitioner::{hashed_input, leaves_to_client, named, names, place, version_note};
+pub use partitioner::{
+    check_hashes_key, hashed_input, leaves_to_client, named, names, place, version_note,
+};
 pub use shortcut::{place_by_shortcut, shortcut};

@@ -36,7 +36,7 @@ pub unsafe extern "C" fn named(text: *const u8, name_length: usize, mode_length:
     // SAFETY: the host guarantees that `text` points to this many readable bytes.
     let text = unsafe { slice::from_raw_parts(text, name_length + mode_length) };
     let (name, mode) = text.split_at(name_length);
-    match DropIn::named(&String::from_utf8_lossy(name), &String::from_utf8_lossy(mode)) {
+    match find_drop_in(&String::from_utf8_lossy(name), &String::from_utf8_lossy(mode)) {
         Ok(found) => {
             set_reply(found.partitioner().name().into());
             let is_match = |handle: &usize| {
@@ -47,6 +47,21 @@ pub unsafe extern "C" fn named(text: *const u8, name_length: usize, mode_length:
             // `drop_in_from_handle` traps after the last handle, so the default is never used.
             (0..).find(is_match).unwrap_or_default() as i32
         }
+        Err(error) => report_error(&error),
+    }
+}
+
+/// Unlike [`DropIn::named`], this accepts a partitioner that does not hash the key, because the
+/// host also reads a handle's properties.
+fn find_drop_in(name: &str, mode: &str) -> Result<DropIn, Error> {
+    Ok(DropIn::new(Partitioner::named(name)?, Unassigned::named(mode)?))
+}
+
+/// Returns 0 if a record's key can determine the partition, and otherwise -2 for an error.
+#[unsafe(no_mangle)]
+pub extern "C" fn check_hashes_key(handle: usize) -> i32 {
+    match drop_in_from_handle(handle).partitioner().check_hashes_key() {
+        Ok(()) => 0,
         Err(error) => report_error(&error),
     }
 }
@@ -111,8 +126,9 @@ pub unsafe extern "C" fn place(
     // This fast path needs no frame on the module's stack, whose pointer is slow to access in Java.
     // Partitioners that hash a part of the key are not in `PARTITIONERS`. They must take the slow
     // path, because that part can be empty even if the key is not.
-    if let Some(rule) =
-        PARTITIONERS.get(handle / HANDLES_PER_PARTITIONER).and_then(Partitioner::rule)
+    if let Some(partitioner) = PARTITIONERS.get(handle / HANDLES_PER_PARTITIONER)
+        && let Some(rule) = partitioner.rule()
+        && !partitioner.hashes_other_input()
         && let Some(count) = u32::try_from(partitions).ok().and_then(PartitionCount::new)
         && length > 0
         && !key.is_null()

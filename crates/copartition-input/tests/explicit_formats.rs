@@ -303,7 +303,7 @@ fn a_json_number_or_boolean_is_serialized_by_the_key_format() {
         (KeyFormat::Double, "true"),
         (KeyFormat::Boolean, "1"),
         (KeyFormat::Utf8, "1.5"),
-        (KeyFormat::Json, "1"),
+        (KeyFormat::JsonString, "1"),
         (KeyFormat::UuidBytes, "1"),
     ] {
         assert!(read_value(format, value).is_err(), "{value}");

@@ -203,6 +203,17 @@ fn a_future_producer_sends_to_computed_partitions() -> Result<(), Box<dyn std::e
 }
 
 #[test]
+fn a_tool_that_never_hashes_the_key_and_an_ambiguous_name_are_refused() {
+    for (name, advice) in [
+        ("maxwell", "use the partitioner java-string-abs"),
+        ("redpanda-connect", "name redpanda-connect:fnv1a_hash"),
+    ] {
+        let message = Partitioner::named(name, "client").unwrap_err().to_string();
+        assert!(message.contains(advice), "{message}");
+    }
+}
+
+#[test]
 fn round_robin_stays_even_when_threads_share_a_producer() {
     let cluster = Cluster::start();
     let producer = cluster.create_producer(Partitioner::named("java", "round_robin").unwrap());

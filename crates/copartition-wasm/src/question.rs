@@ -226,8 +226,5 @@ fn encode_key(text: &str, format_name: Option<&str>) -> Result<Vec<u8>, Box<dyn 
 /// Looks a key format up by its name. Without a name, it returns the default format.
 fn parse_key_format(name: Option<&str>) -> Result<KeyFormat, Box<dyn Error>> {
     let name = name.unwrap_or(KeyFormat::default().name());
-    KeyFormat::named(name).ok_or_else(|| {
-        let known_names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
-        format!("key format must be one of {known_names}, got {name:?}").into()
-    })
+    KeyFormat::from_option("key format", name).map_err(|error| error.to_string().into())
 }

@@ -26,6 +26,24 @@ fn explain_groups_clients_by_the_partition_that_they_choose() {
 }
 
 #[test]
+fn the_format_json_is_refused_with_both_choices() {
+    let request = json!({ "explain": { "key": "{}", "key_format": "json", "partitions": 6 } });
+    let response = send_request(&request, b"");
+    let error = response["error"].as_str().unwrap();
+    assert!(error.contains("json-string for text") && error.contains("JSON already"), "{error}");
+}
+
+/// The partition is that of the real Maxwell for the database `shop`.
+#[test]
+fn explain_takes_the_database_from_a_key_of_maxwell() {
+    let key = r#"{"database":"shop","table":"users","pk.id":7}"#;
+    let response = send_request(&json!({ "explain": { "key": key, "partitions": 20 } }), b"");
+    let partitioners = response["answer"]["answers"].as_array().unwrap();
+    let maxwell = partitioners.iter().find(|row| row["partitioner"] == "maxwell").unwrap();
+    assert_eq!(maxwell["partition"], 2);
+}
+
+#[test]
 fn identify_detects_each_common_record_format() {
     let keys_and_partitions = [(1, 2), (2, 2), (3, 5), (4, 1), (5, 4), (6, 5)];
     let lines =

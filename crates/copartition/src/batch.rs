@@ -152,6 +152,7 @@ impl Partitioner {
         out: &mut [u32],
     ) -> Result<(), Error> {
         let out = output_prefix(out, keys.len())?;
+        self.check_hashes_key()?;
         // A rule has a reduction exactly if it has a 32-bit hash.
         let rule = self.rule().filter(|rule| rule.reduction().is_some());
         let rule = rule.ok_or_else(|| Error::no_hash(self.name()))?;
@@ -188,6 +189,8 @@ impl Partitioner {
     /// Returns a `refused` error for the first null or empty key that the client refuses.
     #[inline]
     fn check_refused(&self, keys: &Keys<'_>, n: PartitionCount) -> Result<(), Error> {
+        self.check_hashes_key()?;
+
         let may_refuse_null = self.null_key() == NullKey::Refused && keys.may_be_missing();
         if !may_refuse_null && self.empty_key() != EmptyKey::Refused {
             return Ok(());
@@ -275,7 +278,7 @@ impl BatchOperation for PartitionOperation<'_> {
 
     #[inline]
     fn compute(&self, key: Option<&[u8]>) -> i32 {
-        match self.partitioner.place(key, self.n) {
+        match self.partitioner.place_input(key, self.n) {
             Placement::Partition(partition) => partition.cast_signed(),
             // A refused key is not reported here. Each batch method calls `check_refused` first,
             // and fails if the batch has such a key.

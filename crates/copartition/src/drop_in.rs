@@ -122,9 +122,11 @@ impl DropIn {
     /// # Errors
     ///
     /// Fails with [`ErrorId::UnknownPartitioner`] or [`ErrorId::UnknownUnassigned`] if a name is
-    /// not known.
+    /// not known, and like [`Partitioner::check_hashes_key`].
     pub fn named(partitioner: &str, unassigned: &str) -> Result<Self, Error> {
-        Ok(Self::new(Partitioner::named(partitioner)?, Unassigned::named(unassigned)?))
+        let partitioner = Partitioner::named(partitioner)?;
+        partitioner.check_hashes_key()?;
+        Ok(Self::new(partitioner, Unassigned::named(unassigned)?))
     }
 
     /// Returns the partitioner.

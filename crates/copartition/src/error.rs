@@ -39,11 +39,13 @@ pub enum ErrorId {
     Unassigned,
     /// The client does not know yet how many partitions a topic has.
     CountUnknown,
+    /// The partitioner is that of a tool that never hashes the record's key, such as Maxwell.
+    KeyNotHashed,
 }
 
 impl ErrorId {
     /// Every id, in the order in which they were added.
-    pub const ALL: [Self; 13] = [
+    pub const ALL: [Self; 14] = [
         Self::PartitionCount,
         Self::UnknownPartitioner,
         Self::Refused,
@@ -57,6 +59,7 @@ impl ErrorId {
         Self::UnknownUnassigned,
         Self::Unassigned,
         Self::CountUnknown,
+        Self::KeyNotHashed,
     ];
 
     /// Returns the id's name, the same in every language, such as `partition_count`.
@@ -75,6 +78,7 @@ impl ErrorId {
             Self::UnknownUnassigned => "unknown_unassigned",
             Self::Unassigned => "unassigned",
             Self::CountUnknown => "count_unknown",
+            Self::KeyNotHashed => "key_not_hashed",
         }
     }
 
@@ -95,6 +99,10 @@ impl ErrorId {
             Self::UnknownUnassigned => "unassigned must be client, round_robin, sticky or error",
             Self::Unassigned => "a record has no partition, and unassigned=error forbids that",
             Self::CountUnknown => "the partition count of a topic is not known yet",
+            Self::KeyNotHashed => {
+                "this tool does not hash the record's key: pass the value that it hashes, with the \
+                 name of its rule"
+            }
         }
     }
 }
@@ -222,6 +230,23 @@ impl Error {
     #[cold]
     pub(crate) fn refused(partitioner: &str, key_description: &str) -> Self {
         Self::new(ErrorId::Refused, format!("{partitioner} refuses {key_description}"))
+    }
+
+    /// Creates the error for a partitioner that applies `rule` to another `input` than the key. With
+    /// `has_separator`, the rule expects tabs between the parts of the input.
+    #[cold]
+    pub(crate) fn key_not_hashed(
+        partitioner: &str,
+        input: &str,
+        rule: &str,
+        has_separator: bool,
+    ) -> Self {
+        let tabs = if has_separator { ", with tabs between its parts" } else { "" };
+        let message = format!(
+            "{partitioner} hashes {input}, not the record's key: use the partitioner {rule}, and \
+             pass that value as the key{tabs}"
+        );
+        Self::new(ErrorId::KeyNotHashed, message)
     }
 
     /// Creates the error for a name that is not an [`Unassigned`](crate::Unassigned) choice.

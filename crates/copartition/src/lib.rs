@@ -74,7 +74,7 @@ pub use client::{
     VersionNote, client_rows, drop_in, drop_in_snippets, hook, resolve,
 };
 #[doc(hidden)]
-pub use client::{parts as client_parts, setting, version};
+pub use client::{parts as client_parts, resolve_client, setting, version};
 pub use drop_in::{DropIn, Unassigned};
 pub use error::{Error, ErrorId};
 pub use group::{COORDINATOR_PARTITIONS, group_partition};

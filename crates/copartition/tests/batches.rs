@@ -25,11 +25,11 @@ fn a_batch_matches_single_calls_for_every_partitioner() {
     for partitioner in PARTITIONERS {
         // The output has one extra element, which must keep its value.
         let mut out = vec![7; KEY_COUNT + 1];
-        let is_refused =
-            slices.iter().any(|key| partitioner.partition(*key, partition_count(12)).is_err());
+        let refusal =
+            slices.iter().find_map(|key| partitioner.partition(*key, partition_count(12)).err());
         let placed = partitioner.place_batch(&keys, partition_count(12), &mut out);
-        if is_refused {
-            assert_eq!(placed.unwrap_err().id(), ErrorId::Refused);
+        if let Some(refusal) = refusal {
+            assert_eq!(placed.unwrap_err().id(), refusal.id());
             assert_eq!(out, [7; KEY_COUNT + 1], "{}", partitioner.name());
             refusing_count += 1;
             continue;

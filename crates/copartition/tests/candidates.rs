@@ -57,7 +57,7 @@ fn ambiguous_bytes_have_exactly_the_expected_candidates() {
         (b"", &["utf8 "]),
         (b"user-1", &["utf8 user-1"]),
         (b"42", &["utf8 42", "short 13362"]),
-        (b"\"a\"", &["utf8 \"a\"", "json \"a\""]),
+        (b"\"a\"", &["utf8 \"a\"", "json-string \"a\""]),
         // Invalid JSON strings: a quote inside, an unknown escape, half a surrogate pair.
         (b"\"a\"b\"", &["utf8 \"a\"b\""]),
         (b"\"\\x\"", &["utf8 \"\\x\"", "int 576485410", "float"]),

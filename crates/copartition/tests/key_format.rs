@@ -51,9 +51,9 @@ fn each_format_encodes_valid_text_to_the_expected_bytes() {
         ("double", "NaN", b"\x7f\xf8\0\0\0\0\0\0"),
         ("boolean", "true", &[1]),
         ("boolean", "false", &[0]),
-        ("json", "", b"\"\""),
-        ("json", "user-1", b"\"user-1\""),
-        ("json", "a\"\\\u{1}\n", b"\"a\\\"\\\\\\u0001\\n\""),
+        ("json-string", "", b"\"\""),
+        ("json-string", "user-1", b"\"user-1\""),
+        ("json-string", "a\"\\\u{1}\n", b"\"a\\\"\\\\\\u0001\\n\""),
         ("kafkajs-number", "42", b"42"),
         ("kafkajs-number", "-0", b"0"),
         ("kafkajs-number", "1e21", b"1e+21"),
@@ -122,4 +122,14 @@ fn only_the_format_utf8_accepts_bytes_that_are_not_text() {
         let encoded = format.encode(b"\xff\xfe", &mut key);
         assert_eq!(encoded.is_ok(), format == KeyFormat::Utf8, "{}", format.name());
     }
+}
+
+#[test]
+fn the_name_json_is_refused_with_both_choices() {
+    assert_eq!(KeyFormat::named("json"), None);
+    assert_eq!(
+        KeyFormat::from_option("key_format", "json").unwrap_err().to_string(),
+        "key_format must be json-string for text that your producer puts into quotes, or left out \
+         for a key that is JSON already, got \"json\""
+    );
 }

@@ -76,7 +76,10 @@ fn any_equivalent_client_name_can_precede_the_key_part() {
         ("java@3.9.0+build7+after=:", "java+after=:"),
         ("kafka-python+before= ", "java+before=space"),
         ("librdkafka:murmur2_random+before=:", "java+before=:"),
-        ("@confluentinc/kafka-javascript+after=/", "librdkafka:consistent_random+after=/"),
+        (
+            "@confluentinc/kafka-javascript:consistent_random+after=/",
+            "librdkafka:consistent_random+after=/",
+        ),
         ("IBM/sarama+after-last=|", "sarama:hash+after-last=|"),
     ] {
         assert_eq!(resolve(alias).unwrap().partitioner.name(), name);

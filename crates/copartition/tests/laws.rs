@@ -318,7 +318,7 @@ fn a_placement_follows_the_partitioners_three_policies() {
             ("an empty key", partitioner.empty_key().to_string(), Some(b""), for_empty_key),
             ("no key", partitioner.null_key().to_string(), None, for_null_key),
         ] {
-            let actual = partitioner.place(key, n);
+            let actual = partitioner.place_input(key, n);
             if Some(actual) != expected {
                 let name = partitioner.name();
                 failures.push(format!(
@@ -328,6 +328,47 @@ fn a_placement_follows_the_partitioners_three_policies() {
         }
     }
     assert!(failures.is_empty(), "\n\n{}\n", failures.join("\n"));
+}
+
+#[test]
+fn only_the_tools_that_never_hash_the_key_refuse_every_call() {
+    let (n, key) = (partition_count(12), &b"shop"[..]);
+    let mut refusing_count = 0;
+    for partitioner in PARTITIONERS {
+        let name = partitioner.name();
+        let tool = name.split(':').next().unwrap();
+        let is_tool = ["maxwell", "canal", "ticdc", "materialize"].contains(&tool);
+        let Err(refusal) = partitioner.check_hashes_key() else {
+            let hashes_key = partitioner.hashed_input() == HashedInput::Key;
+            assert!(!is_tool || hashes_key || partitioner.rule().is_none(), "{name}");
+            continue;
+        };
+        assert!(is_tool, "{name}");
+        assert_eq!(refusal.id(), ErrorId::KeyNotHashed);
+
+        let mut errors = vec![
+            partitioner.partition(Some(key), n).err(),
+            partitioner.partition(None, n).err(),
+            partitioner.hash(key).err(),
+            partitioner.dividend(Some(key)).err(),
+            DropIn::named(name, "client").err(),
+        ];
+        // Small and large batches take different paths.
+        for size in [0, 1, 600] {
+            let slices = vec![Some(key); size];
+            let keys = copartition::Keys::slices(&slices);
+            errors.push(partitioner.place_batch(&keys, n, &mut [0; 600]).err());
+            errors.push(partitioner.hash_batch(&keys, &mut [0; 600]).err());
+            errors.push(partitioner.count_batch(&keys, n, &mut [0; 12]).err());
+        }
+        for error in errors {
+            assert_eq!(error.unwrap().to_string(), refusal.to_string());
+        }
+        assert_eq!(partitioner.place(Some(key), n), Placement::Refused, "{name}");
+        assert_eq!(partitioner.place_inline(key, n), None, "{name}");
+        refusing_count += 1;
+    }
+    assert_eq!(refusing_count, 15);
 }
 
 #[test]

@@ -54,7 +54,10 @@ fn a_specific_prefix_gets_suggestions_but_a_vague_one_does_not() {
             let (_, names) = message.split_once("did you mean ").unwrap();
             let names = names.trim_end_matches('?').replace(" or ", ", ");
             assert!(names.split(", ").any(|name| name == expected), "{message}");
-            assert!(names.split(", ").all(|name| resolve(name).is_ok()), "{message}");
+            // The error for a name that stands for two partitioners gives the choices.
+            for error in names.split(", ").filter_map(|name| resolve(name).err()) {
+                assert!(error.to_string().contains("two partitioners: name "), "{message}");
+            }
         }
     }
 
@@ -82,6 +85,41 @@ fn a_version_before_the_first_row_is_refused_with_the_known_versions() {
 }
 
 #[test]
+fn a_name_that_stands_for_two_partitioners_is_refused_with_both() {
+    let javascript = ["librdkafka:murmur2_random", "librdkafka:consistent_random"];
+    let redpanda = ["redpanda-connect:fnv1a_hash", "franz-go"];
+    for (name, partitioners) in [
+        ("confluent-kafka-javascript", javascript),
+        ("@confluentinc/kafka-javascript@1.11.1", javascript),
+        ("confluent-kafka-javascript+before=:", javascript),
+        ("redpanda-connect", redpanda),
+        ("Redpanda_Connect@4", redpanda),
+        ("benthos", redpanda),
+    ] {
+        assert!(Partitioner::find(name).is_none(), "{name}");
+        let message = resolve(name).unwrap_err().to_string();
+        assert_eq!(Partitioner::named(name).unwrap_err().to_string(), message);
+
+        let (_, choices) = message.split_once("two partitioners: ").unwrap();
+        let choices = choices.split(' ').filter(|word| word.contains(':'));
+        assert_eq!(choices.map(|choice| lookup(choice).0).collect::<Vec<_>>(), partitioners);
+    }
+
+    for client in ["confluent-kafka-javascript", "redpanda-connect"] {
+        assert!(MatchingSetting::find(client, "java").unwrap().possible);
+        assert!(MatchingSetting::find("java", client).is_err());
+    }
+}
+
+/// The copier stores a partitioner's own name, and reports print it in their commands.
+#[test]
+fn each_partitioner_is_found_by_its_own_name() {
+    for partitioner in copartition::PARTITIONER_ROWS {
+        assert_eq!(lookup(partitioner.name()).0, partitioner.name());
+    }
+}
+
+#[test]
 fn a_client_is_found_in_any_letter_case_and_with_underscores() {
     let rows = copartition::CLIENTS.iter().map(copartition::Client::full_name);
     let partitioners =
@@ -104,11 +142,9 @@ fn a_client_is_found_in_any_letter_case_and_with_underscores() {
 #[test]
 fn a_matching_setting_has_the_conditions_of_both_clients() {
     let find = |client, like| MatchingSetting::find(client, like).unwrap();
-    let note = find("kafkajs", "@confluentinc/kafka-javascript").like_version_note.unwrap();
-    let note = note.to_string();
+    let note = find("kafkajs", "materialize").like_version_note.unwrap().to_string();
     // The note ends with a name that resolves without a note.
-    let suggested = find("kafkajs", note.rsplit(' ').next().unwrap());
-    assert!(suggested.row.unwrap().default && suggested.like_version_note.is_none());
+    assert!(find("kafkajs", note.rsplit(' ').next().unwrap()).like_version_note.is_none());
 
     assert!(find("kafkajs", "faststream.kafka").like_condition.unwrap().contains("publish_batch"));
     for like in ["java", "librdkafka"] {

@@ -66,7 +66,7 @@ fn every_placement_matches_the_real_client() {
                     "{file_name}/{key_hex}/{name}: expected one result per count"
                 );
                 for (&n, expected) in counts.iter().zip(results) {
-                    let actual = partitioner.place(key.as_deref(), n);
+                    let actual = place(partitioner, key.as_deref(), n);
                     case_count += 1;
                     if actual != parse_placement(expected) {
                         let n = n.get();
@@ -87,6 +87,22 @@ fn every_placement_matches_the_real_client() {
         mismatches.join("\n")
     );
     assert!(case_count >= 50_000, "only {case_count} placements ran");
+}
+
+/// Places a key. A tool that never hashes the key must refuse it, and then the rule that its error
+/// names places the key. A null key follows the tool's own policy.
+fn place(partitioner: &Partitioner, key: Option<&[u8]>, n: PartitionCount) -> Placement {
+    let Err(error) = partitioner.check_hashes_key() else { return partitioner.place(key, n) };
+    assert_eq!(partitioner.place(key, n), Placement::Refused);
+
+    let placement = partitioner.place_input(key, n);
+    if key.is_some() {
+        let message = error.to_string();
+        let (_, advice) = message.split_once("use the partitioner ").unwrap();
+        let (rule, _) = advice.split_once(',').unwrap();
+        assert_eq!(Partitioner::named(rule).unwrap().place(key, n), placement, "{message}");
+    }
+    placement
 }
 
 #[test]
@@ -150,7 +166,7 @@ fn every_field_case_has_the_partition_that_was_reported() {
         assert_fields(row, &["id", "key", "partition", "partitioner", "partitions", "source"]);
         let partitioner = Partitioner::named(row["partitioner"].as_str().unwrap()).unwrap();
         let actual =
-            partitioner.place(parse_key(&row["key"]).as_deref(), parse_count(&row["partitions"]));
+            place(partitioner, parse_key(&row["key"]).as_deref(), parse_count(&row["partitions"]));
         assert_eq!(actual, parse_placement(&row["partition"]), "{}: {}", row["id"], row["source"]);
         case_count += 1;
     }
@@ -257,12 +273,13 @@ fn every_error_has_its_id_and_text() {
         ErrorId::KeyRange,
         ErrorId::UnknownUnassigned,
         ErrorId::Unassigned,
+        ErrorId::KeyNotHashed,
     ];
     assert!(core_errors.iter().all(|id| ids.contains(id.as_str())), "only {ids:?} ran");
 }
 
 #[test]
-fn every_suggested_name_is_found() {
+fn every_suggested_name_is_found_or_refused_with_its_choices() {
     let file = read_vectors("errors", &["_comment", "format", "rows"]);
     let texts = rows(&file).filter(|row| row["call"] == "unknown_partitioner");
     let suggested: BTreeSet<&str> = texts
@@ -270,8 +287,11 @@ fn every_suggested_name_is_found() {
         .flat_map(|(_, names)| names.trim_end_matches('?').split(", "))
         .flat_map(|names| names.split(" or "))
         .collect();
-    let unknown: Vec<_> =
-        suggested.iter().filter(|name| Partitioner::named(name).is_err()).collect();
+    let unknown: Vec<_> = suggested
+        .iter()
+        .filter_map(|name| Partitioner::named(name).err())
+        .filter(|error| !error.to_string().contains("two partitioners: name "))
+        .collect();
     assert!(unknown.is_empty(), "{unknown:?}");
     assert!(suggested.len() >= 30, "only {suggested:?}");
 }

@@ -8,7 +8,10 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
+
+	copartition "github.com/copartition/copartition/go"
 )
 
 // The placements that are no partition.
@@ -24,7 +27,8 @@ type Case struct {
 	Placement  int
 }
 
-// Placements returns the cases of each partitioner, by its name.
+// Placements returns the cases of each partitioner, by its name. The cases of a tool that never
+// hashes the key belong to the rule that its error names, which gives a nil key no partition.
 func Placements(t testing.TB) map[string][]Case {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(folder(t), "*.json"))
@@ -42,17 +46,33 @@ func Placements(t testing.TB) map[string][]Case {
 			Rows    []map[string]any
 		}
 		Read(t, filepath.Base(path), &file)
-		for _, row := range file.Rows {
-			key := Key(t, row["key"])
-			for name := range file.Sources {
-				answers, _ := row[name].([]any)
+		for source := range file.Sources {
+			name := acceptedName(source)
+			for _, row := range file.Rows {
+				key := Key(t, row["key"])
+				answers, _ := row[source].([]any)
 				for i, answer := range answers {
+					if key == nil && name != source {
+						answer = nil
+					}
 					cases[name] = append(cases[name], Case{key, head.Partitions[i], placement(answer)})
 				}
 			}
 		}
 	}
 	return cases
+}
+
+// acceptedName returns the name, or for a tool that never hashes the key, the rule that its error
+// names.
+func acceptedName(name string) string {
+	_, err := copartition.Partition([]byte("a"), 6, name)
+	if !errors.Is(err, copartition.ErrKeyNotHashed) {
+		return name
+	}
+	_, advice, _ := strings.Cut(err.Error(), "use the partitioner ")
+	rule, _, _ := strings.Cut(advice, ",")
+	return rule
 }
 
 // Read decodes a file of tests/vectors.

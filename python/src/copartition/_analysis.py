@@ -54,7 +54,7 @@ KeyFormat: TypeAlias = Literal[
     "float",
     "double",
     "boolean",
-    "json",
+    "json-string",
     "kafkajs-number",
 ]
 

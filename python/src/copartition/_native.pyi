@@ -231,10 +231,10 @@ class Error(ValueError):
     """An error from copartition. Its `code` attribute is a stable identifier.
 
     The codes are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
-    `refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
-    `input` for records or options that a topic analysis function rejects, and `no_analysis` if the
-    package was built without those functions. An error that was rebuilt from its `args` alone, as by
-    Celery, has the code `unknown`.
+    `refused`, `key_not_hashed`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid
+    column, `input` for records or options that a topic analysis function rejects, and `no_analysis`
+    if the package was built without those functions. An error that was rebuilt from its `args`
+    alone, as by Celery, has the code `unknown`.
 
     >>> try:
     ...     copartition.partition('user-3', 0)
@@ -704,18 +704,13 @@ def partition(
     is `client[@version][:setting]`, an alias or a rule's name. The result is `None` if the client
     or its caller chooses the partition at the time of sending.
 
-    For a tool that does not hash the key, such as Maxwell, pass the value that it hashes as `key`:
-    see `Partitioner.hashed_input`.
-
     `key_format` says how text, a number, a `bool` or a `uuid.UUID` becomes bytes: `int`, `long`,
     `double`, `uuid`, `hex`, ... All of these types but text require a format. A format parses
-    `bytes` as text, so leave it out for a key that is already serialized. `json` only quotes text,
-    and does not escape non-ASCII characters. For other values, or if the producer uses
-    `json.dumps`, pass the serialized JSON as the key, without a format.
+    `bytes` as text, so leave it out for a key that is already serialized.
 
-    Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
-    `refused`. A count or a name of the wrong type raises a plain `TypeError`, and text with a lone
-    surrogate raises `UnicodeEncodeError`.
+    Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner`,
+    `key_not_hashed` or `refused`. A count or a name of the wrong type raises a plain `TypeError`,
+    and text with a lone surrogate raises `UnicodeEncodeError`.
 
     >>> copartition.partition('user-3', 6)
     5

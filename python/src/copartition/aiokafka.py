@@ -68,8 +68,8 @@ def partitioner(
     records without a key; `round_robin` uses one partition after the other, and `sticky` one
     partition for 10 ms; `error` raises `Error` with the code `unassigned`.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, and `TypeError` for
-    `topics`: aiokafka does not pass the topic, so use a second producer.
+    Raises `Error` with the code `unknown_partitioner`, `key_not_hashed` or `unknown_unassigned`,
+    and `TypeError` for `topics`: aiokafka does not pass the topic, so use a second producer.
 
     >>> from aiokafka import AIOKafkaProducer
     >>> def producer(servers):

@@ -138,9 +138,9 @@ class Producer(_BaseProducer):
     `produce` raises `Error` with the code `refused` or `unassigned` if a record cannot get a
     partition. An explicit `partition` is used unchanged. The producer is thread-safe.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, or `input` for an
-    invalid topic name; `TypeError` if `partitioner` and `topics` are both `None`; and `ValueError`
-    for a `partitioner` both in `conf` and beside it.
+    Raises `Error` with the code `unknown_partitioner`, `key_not_hashed` or `unknown_unassigned`, or
+    `input` for an invalid topic name; `TypeError` if `partitioner` and `topics` are both `None`;
+    and `ValueError` for a `partitioner` both in `conf` and beside it.
 
     >>> producer = copartition.confluent.Producer({}, partitioner='java')
     >>> len(producer)

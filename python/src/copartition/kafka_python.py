@@ -200,8 +200,8 @@ def partitioner(
     `topics` maps exact topic names to their own partitioners. `partitioner` is then required, and
     applies to all other topics. With kafka-python 2, `topics` raises `TypeError`.
 
-    Raises `Error` with the code `unknown_partitioner` or `unknown_unassigned`, or `input` for an
-    invalid topic name.
+    Raises `Error` with the code `unknown_partitioner`, `key_not_hashed` or `unknown_unassigned`, or
+    `input` for an invalid topic name.
 
     >>> from kafka import KafkaProducer
     >>> def producer(servers):

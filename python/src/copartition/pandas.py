@@ -36,7 +36,7 @@ def partition(
     are null keys: their partition is `<NA>` unless the client hashes null keys.
 
     Raises `KeyTypeError`, `TypeError`, or `Error` with the code `partition_count`,
-    `unknown_partitioner` or `refused`.
+    `unknown_partitioner`, `key_not_hashed` or `refused`.
 
     >>> import pandas
     >>> keys = pandas.Series([b'user-3', b'', None], index=['a', 'b', 'c'])

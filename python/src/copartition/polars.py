@@ -41,9 +41,9 @@ def partition(
     null key is null unless the client hashes null keys. The expression runs eagerly, lazily and in
     the streaming engine, on Polars' own threads.
 
-    Raises `Error` with the code `partition_count` or `unknown_partitioner`, and `TypeError`. A key
-    that the client refuses, or of another type, is a `polars.exceptions.ComputeError` when the
-    expression runs.
+    Raises `Error` with the code `partition_count`, `unknown_partitioner` or `key_not_hashed`, and
+    `TypeError`. A key that the client refuses, or of another type, is a
+    `polars.exceptions.ComputeError` when the expression runs.
 
     >>> import polars
     >>> keys = polars.LazyFrame({'key': [b'user-3', b'', None]})

@@ -47,8 +47,9 @@ def partition(
     client hashes null keys. It runs as an Arrow UDF, so that copartition must be installed on the
     executors.
 
-    Raises `Error` with the code `partition_count` or `unknown_partitioner`, and `TypeError`. A key
-    that the client refuses, or of another type, is Spark's `PythonException` when the job runs.
+    Raises `Error` with the code `partition_count`, `unknown_partitioner` or `key_not_hashed`, and
+    `TypeError`. A key that the client refuses, or of another type, is Spark's `PythonException`
+    when the job runs.
 
     >>> keys = session.createDataFrame([('user-3',), (None,)], 'key string')
     >>> keys.select('key', copartition.spark.partition('key', 6).alias('partition')).collect()

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -41,21 +41,26 @@ class Hashes:
     expected: list[int | None]
 
 
-def read_columns() -> Iterator[Column]:
+def read_columns(accepted_name: Callable[[str], str]) -> Iterator[Column]:
     for path in sorted(VECTORS.glob("*.json")):
         vectors = json.loads(path.read_bytes())
         for client in vectors["sources"] if "partitions" in vectors else ():
             # What a client refuses would end the whole column.
             rows = [row for row in vectors["rows"] if "refused" not in row.get(client, ["refused"])]
             keys = [None if row["key"] is None else bytes.fromhex(row["key"]) for row in rows]
+            name = accepted_name(client)
             for index, partitions in enumerate(vectors["partitions"]):
-                expected = [row[client][index] for row in rows]
-                yield Column(client, partitions, keys, expected)
+                # A tool's rule gives a null key no partition.
+                expected = [
+                    None if row["key"] is None and name != client else row[client][index]
+                    for row in rows
+                ]
+                yield Column(name, partitions, keys, expected)
 
 
 @pytest.fixture(scope="session")
-def columns() -> list[Column]:
-    columns = list(read_columns())
+def columns(accepted_name: Callable[[str], str]) -> list[Column]:
+    columns = list(read_columns(accepted_name))
     assert len(columns) >= 700
     return columns
 

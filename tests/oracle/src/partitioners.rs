@@ -80,8 +80,8 @@ fn compare_one(
     }
     for ((key, n), answer) in questions.iter().zip(&answers) {
         let count = PartitionCount::new(*n).ok_or("a partition count of 0")?;
-        let placement = value_of(partitioner.place(key.as_deref(), count));
-        let hash = key.as_deref().and_then(|key| partitioner.hash(key).ok());
+        let placement = value_of(partitioner.place_input(key.as_deref(), count));
+        let hash = key.as_deref().and_then(|key| partitioner.rule()?.hash(key));
         if placement != answer.placement {
             let (key, got) = (hex_of(key.as_deref()), &answer.placement);
             differences

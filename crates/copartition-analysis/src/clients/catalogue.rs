@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use super::policy::describe_policy;
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION, as_json};
-use crate::key::{Policy, describe_hashed_input, input_description};
+use crate::key::{Policy, describe_hashed_input};
 use crate::report::{Report, ReportBlock, Severity};
 
 /// Every client with its settings, and every partitioner with its names.
@@ -164,7 +164,7 @@ impl ClientSetting {
         if let Some(partitioner) = self.row.partitioner()
             && partitioner.input_setting().is_some()
         {
-            behavior += &format!(", by {}", input_description(partitioner.hashed_input()));
+            behavior += &format!(", by {}", partitioner.hashed_input().description());
         }
         (format!("{star} {}", self.partitioner), format!("{} ({behavior})", self.written))
     }

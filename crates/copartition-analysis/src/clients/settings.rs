@@ -5,7 +5,7 @@
 
 use copartition::{
     Client, Error, HashedInput, MatchingSetting, Partitioner, Snippet, drop_in, drop_in_snippets,
-    hook, resolve,
+    hook, resolve, resolve_client,
 };
 use serde::Serialize;
 
@@ -122,7 +122,7 @@ pub struct PolicyDifference {
 /// ```
 pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Error> {
     let matching = MatchingSetting::find(client, like)?;
-    let current = resolve(client)?.client.filter(|row| !row.default);
+    let current = resolve_client(client)?.client.filter(|row| !row.default);
     let MatchingSetting { client, version, like, row, possible, since, .. } = matching;
     let configured = matching.partitioner();
     Ok(Settings {
@@ -211,6 +211,19 @@ impl Settings {
         format!("{}{}{}", self.client, version.unwrap_or_default(), setting.unwrap_or_default())
     }
 
+    /// Returns a name for the partitioner that the client has now. That is the client's name, with
+    /// its default setting if the name alone stands for two partitioners.
+    fn current_partitioner_name(&self) -> String {
+        let name = self.client_name();
+        if Partitioner::find(&name).is_none()
+            && let Ok(resolved) = resolve_client(&name)
+            && let Some(setting) = resolved.client.and_then(Client::setting_name)
+        {
+            return format!("{name}:{setting}");
+        }
+        name
+    }
+
     /// Returns whether the report shows code that uses copartition.
     fn has_code(&self) -> bool {
         !self.snippets.is_empty() || self.recipe.is_some()
@@ -251,9 +264,15 @@ impl Settings {
         if let Some(hook) = self.hook {
             report.add_paragraph(format!("To choose the partition in code, use {hook}."));
         }
-        if let Some(note) = Partitioner::find(target).and_then(hashed_input_note) {
-            let hint =
-                "Your code can compute that partition with copartition's partition() function";
+        if let Some(partitioner) = Partitioner::find(target)
+            && let Some(note) = hashed_input_note(partitioner)
+        {
+            let mut hint = String::from(
+                "Your code can compute that partition with copartition's partition() function",
+            );
+            if partitioner.hashes_other_input() {
+                hint += &format!(" and the partitioner {}", partitioner.keyed());
+            }
             report.add_facts([("note", format!("{note}. {hint}"))]);
         }
         add_snippets(&mut report, &self.snippets);
@@ -266,8 +285,9 @@ impl Settings {
         }
 
         // If there is no code to paste either, it may be easier to change the target's client.
+        let current = self.current_partitioner_name();
         let can_match_this_client = |other: &str| {
-            find_matching_settings(other, &name)
+            find_matching_settings(other, &current)
                 .is_ok_and(|reverse| reverse.possible || reverse.has_code())
         };
         if !self.has_code()
@@ -276,14 +296,14 @@ impl Settings {
         {
             let other = target_row.name;
             let description = format!("or change the other client: {other} can match {name}");
-            report.add_next_step(description, format!("settings {other} --like {name}"));
+            report.add_next_step(description, format!("settings {other} --like {current}"));
         }
         report
     }
 
     /// Builds the report for the matching setting in `row`.
     fn report_with_setting(&self, title: String, row: &'static Client) -> Report {
-        let (name, target) = (self.client_name(), self.target);
+        let (name, target) = (self.current_partitioner_name(), self.target);
         let is_in_use = self.is_set_already || (row.default && self.current_setting.is_none());
         let (headline, severity) = self.headline_with_setting(is_in_use);
         let mut report = Report::new(title, headline, severity);

@@ -95,7 +95,7 @@ pub(crate) fn explain_sticky_skew() -> SkewExplanation {
 fn hashes_null_key_to(row: &Client, partition: u32, partition_count: PartitionCount) -> bool {
     let is_hashed = row.partitioner().is_some_and(|partitioner| {
         matches!(partitioner.null_key(), NullKey::HashedAsEmpty | NullKey::HashedAs(_))
-            && partitioner.place(None, partition_count) == Placement::Partition(partition)
+            && partitioner.place_input(None, partition_count) == Placement::Partition(partition)
     });
     is_hashed && row.is_current() && row.usage <= Usage::Setting
 }
@@ -186,7 +186,7 @@ fn places_key_on(
 ) -> bool {
     row.is_current()
         && row.partitioner().is_some_and(|partitioner| {
-            partitioner.place(key, partition_count) == Placement::Partition(partition)
+            partitioner.place_input(key, partition_count) == Placement::Partition(partition)
         })
 }
 

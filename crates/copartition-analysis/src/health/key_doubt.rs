@@ -8,6 +8,7 @@
 //! `--key-format` can convert back, or `PrintedIrreversibly` for a notation such as `1007.0`.
 
 use copartition::Rule;
+use copartition::key::KeyFormat;
 
 use crate::inference::{Inference, MAX_P_VALUE, Verdict};
 use crate::key::HashedForm::{self, Int, Long, Quoted, Unquoted, UuidBytes};
@@ -61,10 +62,8 @@ impl KeyBytesDoubt {
                 return Some(Self::Unexplained);
             }
             let has_key_format = fidelity == KeyFidelity::Printed && form != Unquoted;
-            return Some(Self::OtherBytes {
-                form,
-                key_format: has_key_format.then(|| form.name()),
-            });
+            let name = if form == Quoted { KeyFormat::JsonString.name() } else { form.name() };
+            return Some(Self::OtherBytes { form, key_format: has_key_format.then_some(name) });
         }
 
         // No conversion fits. Split keys or a known tool account for odd partitions by themselves.

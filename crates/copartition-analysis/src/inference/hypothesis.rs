@@ -51,7 +51,7 @@ impl Hypothesis {
         let has_empty_part = self.rule.key_part().is_some_and(|part| part.of(key).is_empty());
         has_empty_part
             && key_part_partitioner(self.rule).is_some_and(|partitioner| {
-                partitioner.place(Some(key), self.partition_count) == Placement::Unassigned
+                partitioner.place_input(Some(key), self.partition_count) == Placement::Unassigned
             })
     }
 

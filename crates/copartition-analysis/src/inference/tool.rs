@@ -213,7 +213,7 @@ fn count_explained_inputs(
             RuleInput::Known(Some(input)) => input,
             _ => return None,
         };
-        let placement = partitioner.place(Some(&input), partition_count);
+        let placement = partitioner.place_input(Some(&input), partition_count);
         if placement != Placement::Partition(observation.partition) {
             return None;
         }

@@ -202,7 +202,7 @@ impl HashedForm {
             let id = String::from_utf8_lossy(inner_key);
             Placement::Partition(group_partition(&id, partition_count))
         } else {
-            partitioner.place(Some(inner_key), partition_count)
+            partitioner.place_input(Some(inner_key), partition_count)
         }
     }
 

@@ -54,7 +54,7 @@ pub use notes::{delivery_note, key_notes};
 pub use placement_kind::PlacementKind;
 pub use policy::Policy;
 pub(crate) use rule_input::{
-    RuleInput, assigned_partition, describe_hashed_input, input_description, missing_input_error,
+    RuleInput, assigned_partition, describe_hashed_input, missing_input_error,
 };
 pub use rule_input::{hashed_input_note, place_record};
 pub(crate) use schema_id_prefix::PrefixDetection;

@@ -47,14 +47,16 @@ impl<'a> RuleInput<'a> {
         partition_count: PartitionCount,
     ) -> Placement {
         match self {
-            Self::Known(_) | Self::Assumed(_) => partitioner.place(self.bytes(), partition_count),
+            Self::Known(_) | Self::Assumed(_) => {
+                partitioner.place_input(self.bytes(), partition_count)
+            }
             Self::Unassigned | Self::Missing => Placement::Unassigned,
         }
     }
 
     /// Returns the partitioner's hash of the input, or `None` if there is no input or no hash.
     pub(crate) fn hash(&self, partitioner: &Partitioner) -> Option<u32> {
-        partitioner.hash(self.bytes()?).ok()
+        partitioner.rule()?.hash(self.bytes()?)
     }
 
     /// Returns the bytes to hash, if there are any.
@@ -150,7 +152,7 @@ pub fn hashed_input_note(partitioner: &Partitioner) -> Option<String> {
         return None;
     }
     if input == HashedInput::KeyWithoutSchemaId {
-        return Some(format!("{name} hashes {}", input_description(input)));
+        return Some(format!("{name} hashes {}", input.description()));
     }
 
     let hint = if input.can_be_the_key() {
@@ -165,7 +167,7 @@ pub fn hashed_input_note(partitioner: &Partitioner) -> Option<String> {
 /// Describes what a partitioner hashes, with the setting that selects it, such as
 /// `the database's name (producer_partition_by)`.
 pub(crate) fn describe_hashed_input(partitioner: &Partitioner) -> String {
-    let description = input_description(partitioner.hashed_input());
+    let description = partitioner.hashed_input().description();
     match partitioner.input_setting() {
         // Spring calls the object's `hashCode`, and the rule is that of Java's `String`.
         Some(setting) if partitioner.name() == "spring-cloud-stream" => {
@@ -201,25 +203,6 @@ pub(crate) fn missing_input_error(partitioner: &Partitioner) -> Error {
     let input = describe_hashed_input(partitioner);
     Error::new(format_args!("cannot tell: {name} hashes {input}, not the record's key. {hint}"))
         .with_kind(ErrorKind::CannotTell)
-}
-
-/// Returns the words for a hashed input in messages, such as `the table's name`.
-pub(crate) const fn input_description(input: HashedInput) -> &'static str {
-    match input {
-        HashedInput::KeyWithoutSchemaId => "the key without its schema id",
-        HashedInput::PartitionKey => "the partition key",
-        HashedInput::Database => "the database's name",
-        HashedInput::Table => "the table's name",
-        HashedInput::DatabaseAndTable => "the database and table names",
-        HashedInput::PrimaryKey => "the primary key's values",
-        HashedInput::Columns => "chosen columns",
-        HashedInput::DatabaseAndColumns => "the database's name and chosen columns",
-        HashedInput::TableAndColumns => "database, table, and the names and values of columns",
-        HashedInput::Fields => "chosen fields",
-        HashedInput::Transaction => "the transaction's number",
-        HashedInput::Expression => "the result of an expression",
-        _ => "the key",
-    }
 }
 
 /// Returns the text that a CDC tool hashes for a changed row, or `None` if the row's key lacks it.

@@ -88,7 +88,7 @@ fn compare_names_a_tool_that_does_not_hash_the_key() -> TestResult {
     let keys = || (0..80).map(|id| format!(r#"{{"database":"shop","table":"t","pk.id":{id}}}"#));
     let mut changes = Topic::new("changes", 6)?;
     let Placement::Partition(partition) =
-        resolve("maxwell")?.partitioner.place(Some(b"shop"), changes.partition_count)
+        resolve("maxwell")?.partitioner.place_input(Some(b"shop"), changes.partition_count)
     else {
         return Err("Maxwell places every database".into());
     };

@@ -443,6 +443,26 @@ fn a_null_argument_returns_its_status_and_writes_nothing() {
 }
 
 #[test]
+fn a_tool_that_never_hashes_the_key_refuses_every_column() {
+    let (maxwell, ids) = (Some(find_partitioner("maxwell")), [1, 2]);
+    let (mut out, mut hashes, mut counts, mut unassigned) = ([UNTOUCHED; 2], [7; 2], [0; 6], 0);
+    for rows in [0, 2] {
+        let keys = cop_keys_i32(ids.as_ptr(), rows);
+        let keys = Some(&keys);
+        // SAFETY: the column borrows `ids`, and each output has the length that is passed.
+        let statuses = unsafe {
+            [
+                cop_partition_batch(maxwell, keys, 6, out.as_mut_ptr(), 2),
+                cop_hash_batch(maxwell, keys, hashes.as_mut_ptr(), 2),
+                cop_count_batch(maxwell, keys, 6, counts.as_mut_ptr(), 6, &raw mut unassigned),
+            ]
+        };
+        assert_eq!(statuses, [cop_status::KeyNotHashed; 3]);
+    }
+    assert_eq!((out, hashes, counts, unassigned), ([UNTOUCHED; 2], [7; 2], [0; 6], 0));
+}
+
+#[test]
 fn a_column_without_keys_needs_no_pointer() {
     // SAFETY: the header documents that a zeroed `cop_keys` is a valid empty column.
     let zeroed: cop_keys = unsafe { std::mem::zeroed() };

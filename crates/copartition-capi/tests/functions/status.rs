@@ -16,7 +16,7 @@ use super::{
 
 /// Each status with its numeric value, its error id in the vectors, and its message. The values
 /// must never change, because compiled programs depend on them.
-const STATUSES: [(cop_status, u32, &str, &str); 10] = [
+const STATUSES: [(cop_status, u32, &str, &str); 11] = [
     (cop_status::Ok, 0, "", "ok"),
     (
         cop_status::PartitionCount,
@@ -47,6 +47,13 @@ const STATUSES: [(cop_status, u32, &str, &str); 10] = [
         "too_many_callbacks",
         "a program can have 256 different callbacks: for more, pass each record its cop_partition",
     ),
+    (
+        cop_status::KeyNotHashed,
+        10,
+        "key_not_hashed",
+        "this tool does not hash the record's key: pass the value that it hashes, with the name of \
+         its rule",
+    ),
 ];
 
 #[test]
@@ -54,7 +61,7 @@ fn every_status_keeps_its_number_and_text() {
     for (status, number, _, text) in STATUSES {
         assert_eq!((status as u32, status_message(number)), (number, text));
     }
-    assert_eq!([status_message(10), status_message(u32::MAX)], ["unknown status"; 2]);
+    assert_eq!([status_message(11), status_message(u32::MAX)], ["unknown status"; 2]);
     let modes = [
         cop_unassigned::Client,
         cop_unassigned::RoundRobin,
@@ -104,7 +111,7 @@ fn every_error_of_the_vectors_is_returned() {
         let expected = STATUSES.iter().find(|(_, _, id, _)| row["id"] == *id);
         comparison.check_equal(&status, &expected.map(|(status, ..)| *status), || row.to_string());
     }
-    comparison.finish(46);
+    comparison.finish(52);
 }
 
 #[test]

@@ -1,14 +1,15 @@
 //! Test helpers that read the JSON files in the repository's `tests/` directory, and collect
 //! mismatches. The files in `tests/vectors/` contain results recorded from the real Kafka clients.
 
+use std::ffi::{CStr, CString};
 use std::fmt::Debug;
 use std::path::{Path, PathBuf};
 
 use copartition::Partitioner;
-use copartition_capi::{COP_UNASSIGNED, cop_status};
+use copartition_capi::{COP_UNASSIGNED, cop_partitioner_why, cop_status};
 use serde_json::Value;
 
-use super::find_partitioner;
+use super::{find_partitioner, partition};
 
 /// The results that a real client gave for one key.
 pub(crate) struct PartitionVector {
@@ -23,11 +24,21 @@ pub(crate) struct PartitionVector {
 pub(crate) const MIN_PARTITION_CASES: usize = 196_597;
 
 /// Reads the recorded partitions of every client, and the cases in `field_cases.json`.
+///
+/// A tool that never hashes the key must refuse each key. Its vectors get the rule that its error
+/// names, which gives a null key no partition.
 pub(crate) fn read_partition_vectors() -> Vec<PartitionVector> {
     let mut vectors = Vec::new();
-    let mut add = |name: &str, key: &Value, results: Vec<_>| {
-        let partitioner = find_partitioner(name);
-        vectors.push(PartitionVector { partitioner, key: decode_hex(key), results });
+    let mut add = |name: &str, key: &Value, mut results: Vec<(i32, _)>| {
+        let (mut partitioner, key) = (find_partitioner(name), decode_hex(key));
+        if let Some(rule) = find_advised_rule(name) {
+            assert_eq!(partition(partitioner, key.as_deref(), 6), Err(cop_status::KeyNotHashed));
+            partitioner = rule;
+            if key.is_none() {
+                results.iter_mut().for_each(|(_, result)| *result = Ok(COP_UNASSIGNED));
+            }
+        }
+        vectors.push(PartitionVector { partitioner, key, results });
     };
 
     for entry in std::fs::read_dir(tests_directory().join("vectors")).unwrap() {
@@ -53,6 +64,16 @@ pub(crate) fn read_partition_vectors() -> Vec<PartitionVector> {
         add(row["partitioner"].as_str().unwrap(), &row["key"], vec![result]);
     }
     vectors
+}
+
+/// Returns the rule that `cop_partitioner_why` advises instead of a known name, if there is one.
+fn find_advised_rule(name: &str) -> Option<&'static Partitioner> {
+    let (name, mut message) = (CString::new(name).unwrap(), [0_u8; 300]);
+    // SAFETY: `name` is NUL-terminated, and the size is the length of `message`.
+    unsafe { cop_partitioner_why(name.as_ptr(), message.as_mut_ptr().cast(), message.len()) };
+    let message = CStr::from_bytes_until_nul(&message).unwrap().to_str().unwrap();
+    let (_, advice) = message.split_once("use the partitioner ")?;
+    Some(find_partitioner(advice.split_once(',').unwrap().0))
 }
 
 /// Reads a JSON file by its path relative to the repository's `tests/` directory.

@@ -18,7 +18,7 @@ use copartition_input::{
     DateOrder, DetectedInput, InputFormat, KeyField, PipeReader, ReadOptions, ReadPurpose, detect,
 };
 
-use crate::args::name_parser;
+use crate::args::{key_format_parser, name_parser};
 use crate::error::{CliError, CliResult};
 use crate::progress::ProgressReader;
 use crate::stderr::print_note;
@@ -80,7 +80,7 @@ pub(crate) struct FileArgs {
     /// How to serialize each key's text to bytes. Numbers are big-endian, uuid is 36 characters as
     /// in Java, and uuid-bytes is 16 bytes. `copartition key` compares the formats [default: utf8,
     /// or the encoding of the tool that wrote the dump]
-    #[arg(long, value_name = "FORMAT", value_parser = name_parser(KeyFormat::ALL.map(KeyFormat::name), KeyFormat::named))]
+    #[arg(long, value_name = "FORMAT", value_parser = key_format_parser())]
     pub(super) key_format: Option<KeyFormat>,
     /// Hash keys exactly as they are in the file, even if the dump tool seems to have changed them.
     /// In a list of keys, this keeps carriage returns and the byte order mark

@@ -278,7 +278,7 @@ fn find_key_hex(result: &Value, format: &str) -> String {
 fn to_format_name(form: &str) -> String {
     match form {
         "string" => "utf8".into(),
-        "json_string" => "json".into(),
+        "json_string" => "json-string".into(),
         "bytes" => "hex".into(),
         form => form.replace('_', "-"),
     }

@@ -113,7 +113,7 @@ pub(super) enum KeyHandling {
 const TEXT: KeyEncoding = Format(KeyFormat::Utf8);
 const BASE64: KeyEncoding = Format(KeyFormat::Base64);
 const HEX: KeyEncoding = Format(KeyFormat::Hex);
-const JSON_STRING: KeyEncoding = Format(KeyFormat::Json);
+const JSON_STRING: KeyEncoding = Format(KeyFormat::JsonString);
 pub(super) const HEX_IN_BRACKETS: KeyEncoding = Notation(&key_notation::HEX_IN_BRACKETS);
 
 /// The key encodings of printed tables. The first, hexadecimal in brackets, is unusual anywhere

@@ -219,7 +219,9 @@ fn cell_to_text<'a>(
 fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutcome {
     let has_schema = match row.get(KEY_SCHEMA_SLOT) {
         Cell::Absent | Cell::Null | Cell::Number(b"0") | Cell::Text(b"" | b"0") => false,
-        _ => !mapping.has_lossless_encoding() && mapping.options.key_format != KeyFormat::Json,
+        _ => {
+            !mapping.has_lossless_encoding() && mapping.options.key_format != KeyFormat::JsonString
+        }
     };
     // Redpanda Console names the decoder that it used. Any but these two changes the bytes.
     let is_as_sent =

@@ -40,9 +40,9 @@ const BATCH_HINT: &str = "for many keys, use new Partitioner(name, count).partit
 
 const SERIALIZE_HINT: &str = "pass the text or the bytes that your producer sends for it";
 
-/// The hint for a value that is not a string when the key format is `json`.
+/// The hint for a value that is not a string when the key format is `json-string`.
 pub(crate) const JSON_HINT: &str = "pass the serialized JSON that your producer sends, such as \
-    JSON.stringify(key) or a bigint's digits, without keyFormat: 'json', which only quotes text";
+    JSON.stringify(key) or a bigint's digits, without keyFormat: 'json-string', which only quotes text";
 
 /// Returns the hint for a value that was rejected as a key, or `None` if no hint applies. `format`
 /// is the caller's `keyFormat` option.
@@ -62,10 +62,12 @@ pub(crate) fn for_invalid_key(
         (None, KeyName::Single, _) if object.is_array()? => {
             format!("{BATCH_HINT}. If the array is one key, {SERIALIZE_HINT}")
         }
-        (Some(format), KeyName::Single, _) if format != KeyFormat::Json && object.is_array()? => {
+        (Some(format), KeyName::Single, _)
+            if format != KeyFormat::JsonString && object.is_array()? =>
+        {
             BATCH_HINT.into()
         }
-        (Some(KeyFormat::Json), _, _) => JSON_HINT.into(),
+        (Some(KeyFormat::JsonString), _, _) => JSON_HINT.into(),
         (Some(format), _, _) => format!(
             "{SERIALIZE_HINT}, without keyFormat: '{}', which cannot convert this type",
             format.name()

@@ -21,12 +21,7 @@ use crate::convert::{integer, key};
 /// Fails with the code `key_type` for an unknown format.
 pub(crate) fn read_option(reader: &mut OptionsReader<'_>) -> Result<Option<KeyFormat>, CallError> {
     let Some(name) = reader.get(c"keyFormat", text::read_string)? else { return Ok(None) };
-    let Some(format) = KeyFormat::named(&name) else {
-        let known_names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
-        let expected = format!("one of {known_names}");
-        return Err(Error::argument_type("keyFormat", &expected, format_args!("{name:?}")).into());
-    };
-    Ok(Some(format))
+    Ok(Some(KeyFormat::from_option("keyFormat", &name)?))
 }
 
 /// Returns `format` if it can encode keys that are numbers.
@@ -37,7 +32,7 @@ pub(crate) fn read_option(reader: &mut OptionsReader<'_>) -> Result<Option<KeyFo
 pub(crate) fn require_numeric(format: Option<KeyFormat>) -> Result<KeyFormat, Error> {
     match format {
         Some(format) if format.takes_whole_numbers() => Ok(format),
-        Some(KeyFormat::Json) => {
+        Some(KeyFormat::JsonString) => {
             Err(Error::argument_type("keys", "text or bytes", format_args!("numbers: {JSON_HINT}")))
         }
         _ => {
@@ -65,7 +60,7 @@ pub(crate) unsafe fn read_key_text<'call>(
     buffer: &'call mut KeyBuffer,
 ) -> Result<Option<&'call [u8]>, CallError> {
     let text = match value.value_type()? {
-        ValueType::Number | ValueType::BigInt if format != KeyFormat::Json => {
+        ValueType::Number | ValueType::BigInt if format != KeyFormat::JsonString => {
             number_to_text(value, name, require_numeric(Some(format))?)?
         }
         ValueType::Boolean if format == KeyFormat::Boolean => value.coerce_to_string()?,

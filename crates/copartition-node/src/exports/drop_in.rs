@@ -58,6 +58,7 @@ fn open_drop_in<'env>(
         })?;
 
         let partitioner = partitioner.0.partitioner;
+        partitioner.check_hashes_key()?;
         let drop_in = DropIn::new(partitioner, unassigned);
         // An arbitrary key shows whether the partitioner has dividends at all.
         let needs_count =

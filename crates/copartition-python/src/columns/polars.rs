@@ -287,8 +287,7 @@ fn key_column_type(field: &ArrowSchema) -> Result<ColumnType, Error> {
 }
 
 fn parse_key_format(name: &str) -> Result<KeyFormat, Error> {
-    KeyFormat::named(name)
-        .ok_or_else(|| Error::argument_type("key_format", "a key format's name", name))
+    KeyFormat::from_option("key_format", name)
 }
 
 #[cold]

@@ -13,10 +13,10 @@ pyo3::create_exception!(
     "An error from copartition. Its `code` attribute is a stable identifier.
 
 The codes are `partition_count`, `unknown_partitioner`, `unknown_client`, `unknown_unassigned`,
-`refused`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid column,
-`input` for records or options that a topic analysis function rejects, and `no_analysis` if the
-package was built without those functions. An error that was rebuilt from its `args` alone, as by
-Celery, has the code `unknown`.
+`refused`, `key_not_hashed`, `unassigned`, `no_hash`, `key_range`, `offsets` for an invalid
+column, `input` for records or options that a topic analysis function rejects, and `no_analysis`
+if the package was built without those functions. An error that was rebuilt from its `args`
+alone, as by Celery, has the code `unknown`.
 
 >>> try:
 ...     copartition.partition('user-3', 0)

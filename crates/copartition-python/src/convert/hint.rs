@@ -68,8 +68,8 @@ const JSON_HINT: &str =
 /// Returns the hint for a value that the requested format cannot convert.
 pub(crate) fn for_format(format: KeyFormat) -> String {
     match format {
-        KeyFormat::Json => {
-            format!("{JSON_HINT}, without key_format=\"json\", which only quotes text")
+        KeyFormat::JsonString => {
+            format!("{JSON_HINT}, without key_format=\"json-string\", which only quotes text")
         }
         _ => format!(
             "{GENERIC_HINT}, without key_format=\"{}\", which cannot convert this type",
@@ -95,8 +95,8 @@ pub(crate) fn for_value(
         return Ok(MISSING_VALUE_HINT.into());
     }
     // JSON can hold a value of any type, so even a list may be meant as one key.
-    if format == Some(KeyFormat::Json) {
-        return Ok(for_format(KeyFormat::Json));
+    if format == Some(KeyFormat::JsonString) {
+        return Ok(for_format(KeyFormat::JsonString));
     }
     if is_instance(value, "enum", "Enum")? {
         return Ok(ENUM_HINT.into());

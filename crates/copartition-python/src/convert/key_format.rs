@@ -27,11 +27,8 @@ pub(crate) fn extract(argument: Option<&Bound<'_, PyAny>>) -> PyResult<Option<Ke
 
 fn find_by_name(argument: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
     let name = extract_str(argument, "key_format")?;
-    KeyFormat::named(name).ok_or_else(|| {
-        let valid_names = KeyFormat::ALL.map(KeyFormat::name).join(", ");
-        let message = format!("key_format must be one of {valid_names}, got {name:?}");
-        input_error(argument.py(), &message)
-    })
+    KeyFormat::from_option("key_format", name)
+        .map_err(|error| input_error(argument.py(), &error.to_string()))
 }
 
 /// Writes a number, a `bool` or a `uuid.UUID` as the text that `format` encodes. Returns `None` if

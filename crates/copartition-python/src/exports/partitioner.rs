@@ -29,18 +29,13 @@ use crate::raw::name_cache;
 /// is `client[@version][:setting]`, an alias or a rule's name. The result is `None` if the client
 /// or its caller chooses the partition at the time of sending.
 ///
-/// For a tool that does not hash the key, such as Maxwell, pass the value that it hashes as `key`:
-/// see `Partitioner.hashed_input`.
-///
 /// `key_format` says how text, a number, a `bool` or a `uuid.UUID` becomes bytes: `int`, `long`,
 /// `double`, `uuid`, `hex`, ... All of these types but text require a format. A format parses
-/// `bytes` as text, so leave it out for a key that is already serialized. `json` only quotes text,
-/// and does not escape non-ASCII characters. For other values, or if the producer uses
-/// `json.dumps`, pass the serialized JSON as the key, without a format.
+/// `bytes` as text, so leave it out for a key that is already serialized.
 ///
-/// Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner` or
-/// `refused`. A count or a name of the wrong type raises a plain `TypeError`, and text with a lone
-/// surrogate raises `UnicodeEncodeError`.
+/// Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner`,
+/// `key_not_hashed` or `refused`. A count or a name of the wrong type raises a plain `TypeError`,
+/// and text with a lone surrogate raises `UnicodeEncodeError`.
 ///
 /// >>> copartition.partition('user-3', 6)
 /// 5

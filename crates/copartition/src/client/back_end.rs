@@ -3,9 +3,9 @@
 //! A *back end* is the Kafka library or output through which a tool produces records. For example,
 //! FastStream can use aiokafka or confluent-kafka.
 //!
-//! Such a tool's name alone does not determine the partitioner. Either the name implies one back
-//! end, and the user gets a note about that assumption, or the user must choose a back end, as in
-//! `faststream.kafka`.
+//! Such a tool's name alone does not determine the partitioner. If several back ends are common, the
+//! user must choose one, as in `faststream.kafka`. Otherwise the name implies the usual one, and the
+//! user gets a note about that assumption.
 
 use alloc::format;
 use alloc::string::String;
@@ -13,10 +13,23 @@ use alloc::vec::Vec;
 
 use super::{CLIENTS, ClientName};
 
-/// The tools whose plain name implies one back end, each with the note that tells the user so.
+/// The clients whose plain name stands for two partitioners, each with the names to choose from.
 ///
-/// These names stay because programs rely on them. For a new tool, add one name per back end
-/// instead, like `faststream.kafka`.
+/// Such a name is refused as a partitioner. It still names the client whose settings a user asks for.
+const AMBIGUOUS_CLIENTS: &[(&str, &str)] = &[
+    (
+        "confluent-kafka-javascript",
+        "name confluent-kafka-javascript:kafkajs if its configuration has a kafkaJS block that is \
+         not empty, or else confluent-kafka-javascript:consistent_random",
+    ),
+    (
+        "redpanda-connect",
+        "name redpanda-connect:fnv1a_hash for the output kafka, or redpanda-connect:redpanda for \
+         the outputs redpanda and kafka_franz",
+    ),
+];
+
+/// The tools whose plain name implies one back end, each with the note that tells the user so.
 const ASSUMPTIONS: &[(&str, &str)] = &[
     (
         "canal",
@@ -51,6 +64,14 @@ pub(super) fn assumption(name: &ClientName<'_>) -> Option<&'static str> {
         return None;
     }
     ASSUMPTIONS.iter().find(|(tool, _)| *tool == name.client).map(|&(_, note)| note)
+}
+
+/// Returns the names to choose from, if the plain name of `client` stands for two partitioners.
+pub(super) fn choices(client: &str) -> Option<&'static str> {
+    AMBIGUOUS_CLIENTS
+        .iter()
+        .find(|(ambiguous, _)| *ambiguous == client)
+        .map(|&(_, choices)| choices)
 }
 
 /// Returns an error hint that lists a tool's back ends, if the client table has them under names of

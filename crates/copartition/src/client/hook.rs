@@ -8,7 +8,7 @@
 use alloc::string::String;
 
 use super::package::canonical_client_name;
-use crate::{HashedInput, Keyed, Partitioner};
+use crate::{Keyed, Partitioner};
 
 /// Pairs of a client's name and a description of its hook, the extension point through which it can
 /// use a partitioner for which it has no setting.
@@ -343,7 +343,7 @@ pub fn drop_in(client: &str, partitioner: &Partitioner) -> Option<String> {
     // key. `KeyWithoutSchemaId` is excluded too, because a drop-in cannot tell from the bytes
     // whether they start with a schema id.
     let input = partitioner.hashed_input();
-    let can_hash_whole_key = input.can_be_the_key() && input != HashedInput::KeyWithoutSchemaId;
+    let can_hash_whole_key = input.can_be_the_whole_key();
     if !is_deterministic || !can_hash_whole_key {
         return None;
     }

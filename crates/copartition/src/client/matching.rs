@@ -9,7 +9,8 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::{
-    Client, ClientName, Usage, VersionNote, client_rows, condition, drop_in, resolve, version,
+    Client, ClientName, Usage, VersionNote, client_rows, condition, drop_in, resolve,
+    resolve_client, version,
 };
 #[cfg(doc)]
 use crate::ErrorId;
@@ -83,7 +84,7 @@ impl<'a> MatchingSetting<'a> {
         // On failure, repeat the lookup so that the error quotes the name with its version.
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
         // Reject a version or a setting that the client does not have.
-        resolve(client)?;
+        resolve_client(client)?;
         let target = resolve(like)?;
 
         let canonical_name = rows.peek().map_or("", |row| row.name);

@@ -223,13 +223,18 @@ impl Client {
             name.push('@');
             name.push_str(&version::newest_before(until));
         }
-        if !self.default
+        if (!self.default || self.is_ambiguous_default())
             && let Some(setting) = self.setting_name()
         {
             name.push(':');
             name.push_str(setting);
         }
         name
+    }
+
+    /// Returns whether this is the default of a client whose plain name stands for two partitioners.
+    fn is_ambiguous_default(&self) -> bool {
+        self.default && back_end::choices(self.name).is_some()
     }
 
     /// Returns the client's default row whose versions end where this row's versions begin.
@@ -302,6 +307,8 @@ pub struct Resolved {
 /// A version that is in a row's range but was not checked, such as a future release, gets that row
 /// and a [`VersionNote`]. A version outside all ranges is an error.
 ///
+/// A client that has two common partitioners needs its setting, as in `redpanda-connect:redpanda`.
+///
 /// A client can also be named by its package, such as `confluent-kafka-python`,
 /// `@platformatic/kafka` or `IBM/sarama`. Client names are case-insensitive, and `_` equals `-`.
 ///
@@ -320,6 +327,17 @@ pub struct Resolved {
 /// # Ok::<(), copartition::Error>(())
 /// ```
 pub fn resolve(name: &str) -> Result<Resolved, Error> {
+    let (base, _) = split_key_part(name);
+    if is_ambiguous(&ClientName::parse(base)) {
+        return Err(unknown_partitioner(name));
+    }
+    resolve_client(name)
+}
+
+/// Like [`resolve`], for the name of a client that the user configures. If that name stands for two
+/// partitioners, the result is the client's default, with a [`VersionNote`].
+#[doc(hidden)]
+pub fn resolve_client(name: &str) -> Result<Resolved, Error> {
     let unknown = || unknown_partitioner(name);
     let (base, key_part) = split_key_part(name);
     let base = ClientName::parse(base);
@@ -343,13 +361,25 @@ pub(crate) fn find(name: &str) -> Option<&'static Partitioner> {
     let (base, key_part) = split_key_part(name);
     // Most names are just a client's name, and need no parsing.
     let partitioner = match index::rows(base).find(|row| row.default && row.is_current()) {
+        Some(row) if row.is_ambiguous_default() => return None,
         Some(row) => row.partitioner()?,
-        None => look_up(&ClientName::parse(base))?.0,
+        None => {
+            let base = ClientName::parse(base);
+            if is_ambiguous(&base) {
+                return None;
+            }
+            look_up(&base)?.0
+        }
     };
     match key_part {
         Some(key_part) => partitioner.by_part(KeyPart::parse(key_part)?),
         None => Some(partitioner),
     }
+}
+
+/// Returns whether `name` stands for two partitioners.
+fn is_ambiguous(name: &ClientName<'_>) -> bool {
+    name.setting.is_none() && back_end::choices(name.client).is_some()
 }
 
 /// Returns a name's partitioner, and its row if the name was found in [`CLIENTS`].
@@ -364,6 +394,7 @@ fn look_up(name: &ClientName<'_>) -> Option<(&'static Partitioner, Option<&'stat
 #[cold]
 pub(crate) fn unknown_partitioner(name: &str) -> Error {
     let hint = match split_key_part(name) {
+        (base, _) if is_ambiguous(&ClientName::parse(base)) => suggestion::for_partitioner(base),
         // A valid base or an equals sign shows that the user meant to write a key part.
         (base, Some(part)) if find(base).is_some() || part.contains('=') => {
             suggestion::for_key_part()

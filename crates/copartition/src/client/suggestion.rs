@@ -31,6 +31,11 @@ pub(super) fn for_partitioner(name: &str) -> String {
     let Some(client) = index::rows(client).next().map(|row| row.name) else {
         return hint_for_unknown_client(&name);
     };
+    if setting.is_none()
+        && let Some(choices) = super::back_end::choices(client)
+    {
+        return format!("it stands for two partitioners: {choices}");
+    }
     if let Some(version) = version {
         if version::numeric_part(version).is_none() {
             return did_you_mean(&[client]);

@@ -7,7 +7,7 @@ use alloc::string::ToString;
 use core::fmt;
 
 use super::package::has_own_versions;
-use super::{Client, ClientName, back_end, index, resolve, version};
+use super::{Client, ClientName, back_end, index, resolve_client, version};
 use crate::Error;
 #[cfg(doc)]
 use crate::ErrorId;
@@ -22,8 +22,8 @@ use crate::ErrorId;
 /// assert!(copartition::resolve("kafkajs@2.2.4")?.version_note.is_none());
 /// let note = copartition::resolve("kafkajs@9.0")?.version_note.unwrap();
 /// assert!(note.to_string().starts_with("this version of kafkajs was not checked"));
-/// let note = copartition::resolve("redpanda-connect")?.version_note.unwrap();
-/// assert!(note.to_string().starts_with("this assumes the output kafka"));
+/// let note = copartition::resolve("materialize")?.version_note.unwrap();
+/// assert!(note.to_string().starts_with("this assumes a sink from"));
 /// # Ok::<(), copartition::Error>(())
 /// ```
 #[derive(Clone, Copy, Debug)]
@@ -60,7 +60,7 @@ impl VersionNote {
     /// Fails with [`ErrorId::UnknownPartitioner`] if `name` does not resolve.
     #[doc(hidden)]
     pub fn with_setting(name: &str, row: Option<&'static Client>) -> Result<Option<Self>, Error> {
-        let client_note = resolve(name)?.version_note;
+        let client_note = resolve_client(name)?.version_note;
         if client_note.is_some_and(|note| note.warning.is_some()) {
             return Ok(client_note);
         }

@@ -163,7 +163,7 @@ impl Candidate<'_> {
     pub const fn form(&self) -> &'static str {
         match self {
             Self::Utf8(_) => "utf8",
-            Self::Json(_) => "json",
+            Self::Json(_) => "json-string",
             Self::Uuid(_) => "uuid",
             Self::Boolean(_) => "boolean",
             Self::Short(_) => "short",

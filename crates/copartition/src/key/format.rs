@@ -43,7 +43,7 @@ pub enum KeyFormat {
     /// `true` or `false` as the byte 1 or 0: Java's `BooleanSerializer`.
     Boolean,
     /// The text in JSON's quotes, as `JSON.stringify` writes it.
-    Json,
+    JsonString,
     /// A number as kafkajs hashes it, `String(number)`: `1e3` becomes `1000`.
     KafkajsNumber,
 }
@@ -62,7 +62,7 @@ impl KeyFormat {
         Self::Float,
         Self::Double,
         Self::Boolean,
-        Self::Json,
+        Self::JsonString,
         Self::KafkajsNumber,
     ];
 
@@ -80,7 +80,7 @@ impl KeyFormat {
             Self::Float => "float",
             Self::Double => "double",
             Self::Boolean => "boolean",
-            Self::Json => "json",
+            Self::JsonString => "json-string",
             Self::KafkajsNumber => "kafkajs-number",
         }
     }
@@ -95,6 +95,25 @@ impl KeyFormat {
     /// ```
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|format| format.name() == name)
+    }
+
+    /// Like [`named`](Self::named), for a name that a user gave. `option` is the name of the option
+    /// in the calling language.
+    ///
+    /// # Errors
+    ///
+    /// Fails with [`ErrorId::KeyType`] if no format has this name.
+    pub fn from_option(option: &str, name: &str) -> Result<Self, Error> {
+        Self::named(name).ok_or_else(|| {
+            let wanted = if name == "json" {
+                "json-string for text that your producer puts into quotes, or left out for a key \
+                 that is JSON already"
+                    .into()
+            } else {
+                format!("one of {}", Self::ALL.map(Self::name).join(", "))
+            };
+            Error::argument_type(option, &wanted, format_args!("{name:?}"))
+        })
     }
 
     /// Returns whether an integer is a valid and unambiguous key in this format. In `utf8`, an
@@ -177,7 +196,7 @@ impl KeyFormat {
             Self::Float => parse_float::<f32>(text).map(|number| key.extend(float(number))),
             Self::Double => parse_float::<f64>(text).map(|number| key.extend(double(number))),
             Self::Boolean => parse_value(text).map(|flag| key.extend(boolean(flag))),
-            Self::Json => core::str::from_utf8(text)
+            Self::JsonString => core::str::from_utf8(text)
                 .ok()
                 .map(|text| key.extend(json_string(text).into_bytes())),
             Self::KafkajsNumber => parse_float::<f64>(text)
@@ -202,7 +221,7 @@ impl KeyFormat {
             Self::Float => "a 32-bit number",
             Self::Double | Self::KafkajsNumber => "a 64-bit number",
             Self::Boolean => "true or false",
-            Self::Json => "UTF-8 text",
+            Self::JsonString => "UTF-8 text",
         };
         Error::key_type(
             &format!("{wanted} for key format {}", self.name()),

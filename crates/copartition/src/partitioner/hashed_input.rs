@@ -16,9 +16,8 @@
 /// - Data that the tool takes or computes from its source, regardless of how the record's key is
 ///   serialized: all other variants.
 ///
-/// [`Partitioner::place`](crate::Partitioner::place) always hashes the bytes that it is given. If
-/// the input is not the key, pass that input instead, as UTF-8 text. The policies for empty and
-/// null keys then apply to that input.
+/// A partitioner for which a program [cannot pass the key](Self::can_be_the_whole_key) refuses every
+/// key. Pass the input to its [`Rule`](crate::Rule) instead, as UTF-8 text.
 ///
 /// ```
 /// use copartition::{HashedInput, PartitionCount, Partitioner};
@@ -26,7 +25,10 @@
 /// let maxwell = Partitioner::named("maxwell")?;
 /// assert_eq!(maxwell.hashed_input(), HashedInput::Database);
 /// assert_eq!(maxwell.input_setting(), Some("producer_partition_by"));
-/// assert_eq!(maxwell.partition(Some(b"shop"), PartitionCount::try_from(20)?)?, Some(2));
+///
+/// let n = PartitionCount::try_from(20)?;
+/// assert!(maxwell.partition(Some(b"shop"), n).is_err());
+/// assert_eq!(maxwell.rule().unwrap().partition(b"shop", n), 2);
 /// # Ok::<(), copartition::Error>(())
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -81,6 +83,25 @@ impl HashedInput {
         }
     }
 
+    /// Describes the input for messages, as in `the table's name`.
+    pub const fn description(self) -> &'static str {
+        match self {
+            Self::Key => "the key",
+            Self::KeyWithoutSchemaId => "the key without its schema id",
+            Self::PartitionKey => "the partition key",
+            Self::Database => "the database's name",
+            Self::Table => "the table's name",
+            Self::DatabaseAndTable => "the database and table names",
+            Self::PrimaryKey => "the primary key's values",
+            Self::Columns => "chosen columns",
+            Self::DatabaseAndColumns => "the database's name and chosen columns",
+            Self::TableAndColumns => "database, table, and the names and values of columns",
+            Self::Fields => "chosen fields",
+            Self::Transaction => "the transaction's number",
+            Self::Expression => "the result of an expression",
+        }
+    }
+
     /// Returns whether two clients with these inputs are expected to hash the same bytes of a
     /// record. If so, the same rule gives them the same partitions.
     /// [`MatchingSetting`](crate::MatchingSetting) recommends a setting only if this is true.
@@ -98,9 +119,14 @@ impl HashedInput {
     /// passing the key as the partition key, or by selecting the field that holds the key.
     ///
     /// Callers that have only a record's key use this to decide whether hashing the key can
-    /// reproduce the client's partition. For example, [`drop_in`](fn@crate::drop_in) offers no code
-    /// for a partitioner that hashes a table's name.
+    /// reproduce the client's partition.
     pub const fn can_be_the_key(self) -> bool {
-        matches!(self, Self::Key | Self::KeyWithoutSchemaId | Self::PartitionKey | Self::Fields)
+        matches!(self, Self::KeyWithoutSchemaId) || self.can_be_the_whole_key()
+    }
+
+    /// Like [`can_be_the_key`](Self::can_be_the_key), but false if the client first removes a part
+    /// of the key.
+    pub const fn can_be_the_whole_key(self) -> bool {
+        matches!(self, Self::Key | Self::PartitionKey | Self::Fields)
     }
 }

@@ -29,7 +29,7 @@ pub enum Placement {
     /// The key does not determine the partition. The client or its caller chooses one at send time,
     /// with an [`Assigner`].
     Unassigned,
-    /// The client itself fails for such a key.
+    /// The client itself fails for such a key, or it [does not hash the key](Partitioner::check_hashes_key).
     Refused,
 }
 
@@ -66,6 +66,17 @@ impl Partitioner {
     /// empty slice is an empty key.
     #[inline]
     pub fn place(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
+        if self.hashes_other_input() {
+            return Placement::Refused;
+        }
+        self.place_input(key, n)
+    }
+
+    /// Like [`place`](Self::place), for a caller that has already taken the
+    /// [`hashed_input`](Self::hashed_input) out of the record. `key` is that value.
+    #[doc(hidden)]
+    #[inline]
+    pub fn place_input(&self, key: Option<&[u8]>, n: PartitionCount) -> Placement {
         match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
                 if self.empty_key == EmptyKey::Hashed || !rule.hashed_bytes(key).is_empty() =>
@@ -78,6 +89,30 @@ impl Partitioner {
             (Keyed::Partition0, _) => Placement::Partition(0),
             _ => Placement::Unassigned,
         }
+    }
+
+    /// Checks that a record's key can determine its partition.
+    ///
+    /// # Errors
+    ///
+    /// Fails with [`ErrorId::KeyNotHashed`] for a tool that always hashes something else, as Maxwell
+    /// does. The message names the rule to use with that value.
+    #[inline]
+    pub fn check_hashes_key(&self) -> Result<(), Error> {
+        match self.rule() {
+            Some(rule) if self.hashes_other_input() => {
+                let (input, has_separator) =
+                    (self.hashed_input.description(), rule.separator().is_some());
+                Err(Error::key_not_hashed(self.name, input, rule.name(), has_separator))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns whether the client has a rule, but never applies it to the whole key.
+    #[inline]
+    pub const fn hashes_other_input(&self) -> bool {
+        !self.hashed_input.can_be_the_whole_key() && self.rule().is_some()
     }
 
     /// Creates a partitioner that hashes the record's key with `rule`.
@@ -196,7 +231,8 @@ impl Partitioner {
     ///
     /// # Errors
     ///
-    /// Fails with [`ErrorId::Refused`] if [`place`](Self::place) returns [`Placement::Refused`].
+    /// Fails with [`ErrorId::Refused`] if the client itself fails for such a key, and with
+    /// [`ErrorId::KeyNotHashed`] if it [does not hash the key](Self::check_hashes_key).
     ///
     /// ```
     /// use copartition::{PartitionCount, Partitioner};
@@ -210,7 +246,20 @@ impl Partitioner {
     /// ```
     #[inline]
     pub fn partition(&self, key: Option<&[u8]>, n: PartitionCount) -> Result<Option<u32>, Error> {
-        match self.place(key, n) {
+        self.check_hashes_key()?;
+        self.partition_input(key, n)
+    }
+
+    /// Like [`partition`](Self::partition), for a caller that has already taken the
+    /// [`hashed_input`](Self::hashed_input) out of the record. `key` is that value.
+    #[doc(hidden)]
+    #[inline]
+    pub fn partition_input(
+        &self,
+        key: Option<&[u8]>,
+        n: PartitionCount,
+    ) -> Result<Option<u32>, Error> {
+        match self.place_input(key, n) {
             Placement::Partition(partition) => Ok(Some(partition)),
             Placement::Unassigned => Ok(None),
             Placement::Refused if key.is_none() => {
@@ -225,8 +274,8 @@ impl Partitioner {
     ///
     /// # Errors
     ///
-    /// Fails with [`ErrorId::Refused`] in the same cases as [`partition`](Self::partition), and
-    /// with [`ErrorId::NoHash`] if the rule has no 32-bit hash.
+    /// Fails like [`partition`](Self::partition), and with [`ErrorId::NoHash`] if the rule has no
+    /// 32-bit hash.
     ///
     /// ```
     /// use copartition::{PartitionCount, Partitioner};
@@ -241,6 +290,7 @@ impl Partitioner {
     /// ```
     #[inline]
     pub fn dividend(&self, key: Option<&[u8]>) -> Result<Option<u32>, Error> {
+        self.check_hashes_key()?;
         let dividend = match (self.keyed, key) {
             (Keyed::Rule(rule), Some(key))
                 if self.empty_key == EmptyKey::Hashed || !rule.hashed_bytes(key).is_empty() =>
@@ -266,7 +316,7 @@ impl Partitioner {
     /// # Errors
     ///
     /// Fails with [`ErrorId::NoHash`] if the rule has no 32-bit hash, or if the partitioner ignores
-    /// keys.
+    /// keys, and like [`check_hashes_key`](Self::check_hashes_key).
     ///
     /// ```
     /// use copartition::Partitioner;
@@ -276,6 +326,7 @@ impl Partitioner {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn hash(&self, key: &[u8]) -> Result<u32, Error> {
+        self.check_hashes_key()?;
         self.rule().and_then(|rule| rule.hash(key)).ok_or_else(|| Error::no_hash(self.name))
     }
 

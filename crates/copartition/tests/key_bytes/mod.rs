@@ -70,7 +70,7 @@ const CANDIDATE_FORMS: [(&str, &str); 17] = [
     ("kafkajs_string", "utf8"),
     ("kafkajs_number", "utf8"),
     ("kafkajs_uint8_array", "utf8"),
-    ("json_string", "json"),
+    ("json_string", "json-string"),
     ("int", "int"),
     ("long", "long"),
     ("short", "short"),

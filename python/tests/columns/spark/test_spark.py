@@ -232,3 +232,8 @@ def test_a_strict_checker_agrees_with_the_module_and_its_test(tmp_path: Path) ->
         mypy = [sys.executable, "-m", "mypy", "--strict", *checked]
         done = subprocess.run(mypy, cwd=tmp_path, capture_output=True, text=True, check=False)
         assert "Success: no issues found in" in done.stdout, done.stdout
+
+
+def test_a_tool_that_never_hashes_the_key_is_refused_before_the_job_runs() -> None:
+    with pytest.raises(copartition.Error, match="use the partitioner java-string-abs"):
+        spark.partition("key", 6, "maxwell")

@@ -190,6 +190,8 @@ def test_numbers_are_keys_in_the_format_that_is_said(con: duckdb.DuckDBPyConnect
         ("kafka_partition('a', 0)", "partition count must be an integer from 1 to 2147483647"),
         ("kafka_partition('a', 1.5)", "partition count must be an integer from 1 to"),
         ("kafka_partition('a', 6, 'jav')", "unknown partitioner"),
+        ("kafka_partition('a', 6, 'maxwell')", "use the partitioner java-string-abs"),
+        ("kafka_partition('a', 6, 'redpanda-connect')", "stands for two partitioners"),
         ("kafka_partition('a')", "missing 1 required positional argument: 'n'"),
     ],
 )

@@ -13,7 +13,7 @@
 use copartition::setting::Value;
 use copartition::version::is_within;
 use copartition::{
-    CLIENTS, Client, Error, Partitioner, VersionNote, client_parts, client_rows, resolve,
+    CLIENTS, Client, Error, Partitioner, VersionNote, client_parts, client_rows, resolve_client,
 };
 
 use super::choice::{Decision, PartitionerChoice, find_winner, remove_overridden};
@@ -78,7 +78,7 @@ impl<'a> ClientConfig<'a> {
 
         // The plain names of Spring Cloud Stream and Canal resolve to hashes that a setting must
         // turn on. Separate rows describe what they do without that setting.
-        let resolved = resolve(client_spec)?;
+        let resolved = resolve_client(client_spec)?;
         let mut default_row = resolved.client;
         let unconfigured_row = rows
             .iter()

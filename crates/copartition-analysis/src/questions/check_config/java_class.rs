@@ -11,7 +11,7 @@ use copartition::Partitioner;
 
 use super::setting::Setting;
 
-const CLASS_NAME: &str = "io.github.copartition.ProducerPartitioner";
+pub(super) const CLASS_NAME: &str = "io.github.copartition.ProducerPartitioner";
 const CLASS_SETTING: &str = "partitioner.class";
 const PARTITIONER_OPTION: &str = "copartition.partitioner";
 
@@ -19,7 +19,7 @@ const PARTITIONER_OPTION: &str = "copartition.partitioner";
 const CLASS_OPTIONS: [&str; 2] = [PARTITIONER_OPTION, "copartition.unassigned"];
 
 /// Returns the partitioner that `setting` installs, if it selects copartition's class and one of
-/// `all_settings` names a known partitioner for that class.
+/// `all_settings` names a partitioner that the class accepts.
 pub(super) fn find_installed(
     setting: &Setting<'_>,
     all_settings: &[Setting<'_>],
@@ -31,7 +31,7 @@ pub(super) fn find_installed(
     let partitioner_option = all_settings
         .iter()
         .rfind(|other| other.prefix_before(PARTITIONER_OPTION) == Some(prefix))?;
-    Partitioner::find(partitioner_option.value?)
+    Partitioner::find(partitioner_option.value?).filter(|found| !found.hashes_other_input())
 }
 
 /// Returns whether `setting` selects copartition's class with a known partitioner, or is one of the

@@ -10,7 +10,7 @@ use super::{
     SameHere,
 };
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
-use crate::key::{Policy, input_description};
+use crate::key::Policy;
 use crate::order;
 use crate::questions::plan::{Partitioning, expected_moved_share};
 use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format_optional_number};
@@ -345,12 +345,9 @@ impl Explanation {
             let (name, input) = (answer.partitioner.name(), answer.partitioner.hashed_input());
             match answer.partition {
                 Some(partition) => {
-                    format!(
-                        "{name} (partition {partition} if this is {})",
-                        input_description(input)
-                    )
+                    format!("{name} (partition {partition} if this is {})", input.description())
                 }
-                None => format!("{name} (hashes {})", input_description(input)),
+                None => format!("{name} (hashes {})", input.description()),
             }
         });
         let clients: Vec<String> = clients.collect();

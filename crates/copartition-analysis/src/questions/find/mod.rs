@@ -101,7 +101,9 @@ impl FindOptions {
                 .with_kind(ErrorKind::CannotTell));
             }
             RuleInput::Missing | RuleInput::Unassigned => None,
-            input => partitioner.partition(input.bytes(), partition_count).map_err(Error::new)?,
+            input => {
+                partitioner.partition_input(input.bytes(), partition_count).map_err(Error::new)?
+            }
         };
 
         if partition.is_none() && !self.all_partitions {

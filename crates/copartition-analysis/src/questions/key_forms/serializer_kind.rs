@@ -48,7 +48,7 @@ impl SerializerKind {
             KeyFormat::Float => Self::Float,
             KeyFormat::Double => Self::Double,
             KeyFormat::Boolean => Self::Boolean,
-            KeyFormat::Json => Self::Json,
+            KeyFormat::JsonString => Self::Json,
             KeyFormat::KafkajsNumber => Self::KafkajsNumber,
             _ => Self::Unknown,
         }

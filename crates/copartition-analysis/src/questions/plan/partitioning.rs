@@ -18,7 +18,7 @@ impl Partitioning {
 
     /// Returns where a record with `key` goes.
     pub(super) fn place(self, key: Option<&[u8]>) -> Placement {
-        self.partitioner().place(key, self.partition_count)
+        self.partitioner().place_input(key, self.partition_count)
     }
 
     /// Returns whether the partitioner hashes something other than the record's key, as Maxwell

@@ -226,8 +226,8 @@ impl RecordCounter {
             }
             Placement::Refused => {
                 // `Placement::Refused` does not say why the client rejects the record, but the
-                // error of `Partitioner::partition` does.
-                let error = partitioner.partition(record.key, partition_count).err();
+                // error of `Partitioner::partition_input` does.
+                let error = partitioner.partition_input(record.key, partition_count).err();
                 Err(error.map(|error| error.to_string()).unwrap_or_default())
             }
         }

@@ -17,7 +17,7 @@ use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::clients::{
     SkewExplanation, explain_empty_key_skew, explain_null_key_skew, explain_sticky_skew,
 };
-use crate::key::{NULL_LIKE_TEXTS, input_description};
+use crate::key::NULL_LIKE_TEXTS;
 use crate::report::format_percent;
 
 /// A line of the report: its label (`cause`, `why`, `fix` or `note`) and its text.
@@ -85,7 +85,7 @@ fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
     if (has_few_values || is_input_not_in_keys)
         && let Some(setting) = partitioner.input_setting()
     {
-        let cause = format!("{name} hashes {}, not the record's key", input_description(input));
+        let cause = format!("{name} hashes {}, not the record's key", input.description());
         let hint = format!("hash something with many values ({setting}); that moves keys");
         return Some(blame_partitioner(spread, cause, hint));
     }

@@ -388,7 +388,7 @@ impl SpreadCounter {
             return None;
         }
         let counter = &self.record_counter;
-        Some(counter.partitioner.place(Some(b""), counter.partition_count))
+        Some(counter.partitioner.place_input(Some(b""), counter.partition_count))
     }
 
     /// Finds the partition with the most keyed records, and measures whether it has more keys than

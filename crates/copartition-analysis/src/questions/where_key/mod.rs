@@ -76,7 +76,7 @@ impl WhereOptions {
         let resolved = defaults::partitioner_or_default(self.partitioner)?;
         if place_record(resolved.partitioner, key, partition_count)? == Placement::Refused {
             // This call fails too, and its error says why the client refuses the key.
-            resolved.partitioner.partition(key, partition_count).map_err(Error::new)?;
+            resolved.partitioner.partition_input(key, partition_count).map_err(Error::new)?;
         }
 
         let mut result = locate_key(&resolved, partition_count, key, &self.key_display);

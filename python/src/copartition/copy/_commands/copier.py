@@ -15,7 +15,7 @@ import time
 from contextlib import closing
 from dataclasses import replace
 
-from copartition import Partitioner
+from copartition import Error, Partitioner
 from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._kafka.codecs import GZIP, CodecLog, choose_codec
@@ -52,7 +52,11 @@ def copy(options: Options) -> None:
     """Copies the records that the old topic has now, and prints the result."""
     # Validate the partitioner's name now, so that a misspelling fails before this run fences
     # another copier.
-    Partitioner(options.partitioner or "java", 1)
+    try:
+        Partitioner(options.partitioner or "java", 1)
+    except Error as error:
+        print_note(str(error))
+        raise CopyError("to continue a copy with its own partitioner, leave out -P") from error
     with Login(options.config, options.properties, options.token_command, options.timeout) as login:
         cluster = Cluster(options.bootstrap, login, options.timeout)
         explicit_codec = cluster.config.get("compression.type")

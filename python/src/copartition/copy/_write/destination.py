@@ -227,7 +227,7 @@ class Destination:
     def _scatters_windows(self, inner: bytes, length: int) -> bool:
         """Returns whether the partition of the key `inner` depends on a `length`-byte suffix."""
         windows = [inner + bytes([byte]) * length for byte in range(64)]
-        partitions = set(self._partitioner.partition_batch(windows))
+        partitions = set(partition_keys(self._partitioner, windows))
         return len(partitions) > 1 or None in partitions
 
     def _were_hashed_whole(self, keys: list[bytes]) -> bool:
@@ -235,6 +235,6 @@ class Destination:
         count, observed = self._old.partitions, [self._sampled_keys[key] for key in keys]
         # A few keys, or a single partition, fit any partitioner by chance.
         return count ** len(keys) > _MIN_ODDS_AGAINST_CHANCE and any(
-            Partitioner(name, count).partition_batch(keys) == observed
+            partition_keys(Partitioner(name, count), keys) == observed
             for name in (self._partitioner.name, "java", "librdkafka", "sarama")
         )

@@ -3,6 +3,8 @@
 For example, Maxwell by default hashes the database name, which is one field of its JSON key.
 """
 
+from collections.abc import Sequence
+
 from copartition import Error, Partitioner, _native
 from copartition.copy._shared.console import NEEDS_ANALYSIS, CannotTellError, CopyError, print_note
 
@@ -16,7 +18,7 @@ def hashes_part_of_key(partitioner: Partitioner) -> bool:
     return partitioner.hashed_input not in _WHOLE_KEY_INPUTS
 
 
-def partition_keys(partitioner: Partitioner, keys: list[bytes | None]) -> list[int | None]:
+def partition_keys(partitioner: Partitioner, keys: Sequence[bytes | None]) -> list[int | None]:
     """Returns the partition of each key, or None where the partitioner does not assign one.
 
     Raises `CannotTellError` if the keys do not contain what the partitioner hashes.
@@ -26,7 +28,7 @@ def partition_keys(partitioner: Partitioner, keys: list[bytes | None]) -> list[i
     if not hasattr(_native, "place_records"):
         raise CopyError(f"{partitioner.name} {NEEDS_ANALYSIS}")
     try:
-        return _native.place_records(keys, partitioner.partitions, partitioner.name)
+        return _native.place_records(list(keys), partitioner.partitions, partitioner.name)
     except Error as error:
         raise CannotTellError(
             f"{partitioner.name} hashes what its setting {partitioner.input_setting} chooses, "

@@ -94,6 +94,11 @@ final class CoreInstance {
         return checked(call("named", input, first.length, second.length));
     }
 
+    /** Throws for a partitioner that never hashes the record's key. */
+    int checkHashesKey(int handle) {
+        return checked(call("check_hashes_key", handle));
+    }
+
     /** Returns what a partitioner hashes, and the setting that chooses it or an empty text. */
     String[] hashedInput(int handle) {
         instance.export("hashed_input").apply(handle);

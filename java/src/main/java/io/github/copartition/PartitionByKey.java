@@ -191,7 +191,7 @@ public final class PartitionByKey<R extends ConnectRecord<R>>
 
     private static void checkName(String setting, Object name) {
         try {
-            Partitioner.named(name == null ? "" : (String) name);
+            Partitioner.forProducer(name == null ? "" : (String) name, Partitioner.CLIENT);
         } catch (CopartitionException error) {
             throw new ConfigException(setting, name, error.getMessage());
         }

@@ -45,11 +45,18 @@ public final class Partitioner implements Serializable {
      * @throws CopartitionException {@code unknown_partitioner}, with the names that may be meant
      */
     public static Partitioner named(String name) {
-        return named(name, CLIENT);
+        return find(name, CLIENT);
+    }
+
+    /** Finds the partitioner for a producer, which must hash the record's key. */
+    static Partitioner forProducer(String name, String unassigned) {
+        Partitioner partitioner = find(name, unassigned);
+        Instances.use(core -> core.checkHashesKey(partitioner.handle));
+        return partitioner;
     }
 
     /** Finds a partitioner with a choice for unassigned records. */
-    static Partitioner named(String name, String unassigned) {
+    static Partitioner find(String name, String unassigned) {
         Objects.requireNonNull(name, "name");
         return Instances.use(core -> new Partitioner(core, core.named(name, unassigned)));
     }
@@ -61,7 +68,8 @@ public final class Partitioner implements Serializable {
      * @param partitions the topic's partition count
      * @return a partition from 0 to {@code partitions - 1}, or {@link Copartition#UNASSIGNED}
      * @throws CopartitionException {@code partition_count}; {@code refused} if the partitioner's
-     *     own client fails with this key too; {@code key_range} for a key of more than 1 GiB
+     *     own client fails with this key too; {@code key_not_hashed} for a tool that hashes
+     *     something else, such as Maxwell; {@code key_range} for a key of more than 1 GiB
      */
     public int partition(byte[] key, int partitions) {
         if (shortcut != 0 && key != null) {
@@ -96,8 +104,7 @@ public final class Partitioner implements Serializable {
     }
 
     /**
-     * Returns what the client hashes. {@link #partition(String, int)} hashes the bytes that it
-     * gets, so pass it this input.
+     * Returns what the client hashes.
      *
      * @return {@code key}, or another input such as {@code database} or {@code partition_key}
      */

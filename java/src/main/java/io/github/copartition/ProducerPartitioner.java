@@ -181,7 +181,7 @@ public final class ProducerPartitioner implements org.apache.kafka.clients.produ
 
     private static Partitioner named(String setting, String name, String unassigned) {
         try {
-            return Partitioner.named(name, unassigned);
+            return Partitioner.forProducer(name, unassigned);
         } catch (CopartitionException error) {
             String wrong = error.code().equals("unknown_unassigned") ? UNASSIGNED_CONFIG : setting;
             ConfigException invalid = new ConfigException(wrong + ": " + error.getMessage());

@@ -34,12 +34,12 @@ public final class StreamsPartitioner<K, V> implements StreamPartitioner<K, V> {
      * @param name the partitioner to match, such as {@code librdkafka}
      * @param keySerializer the configured serializer that writes the topic's keys. Streams passes
      *     keys as objects, and clients hash bytes
-     * @throws CopartitionException {@code unknown_partitioner}
+     * @throws CopartitionException {@code unknown_partitioner} or {@code key_not_hashed}
      */
     public StreamsPartitioner(String name, Serializer<? super K> keySerializer) {
         this.keySerializer = Objects.requireNonNull(keySerializer, "keySerializer");
         isWindowed = keySerializer instanceof WindowedSerializer;
-        Partitioner named = Partitioner.named(name);
+        Partitioner named = Partitioner.forProducer(name, Partitioner.CLIENT);
         // These are Java's partitioner for the inner key, and would cut off a window a second time.
         boolean cutsOffWindow = named.name().endsWith("windowed");
         partitioner = isWindowed && cutsOffWindow ? Partitioner.named("java") : named;

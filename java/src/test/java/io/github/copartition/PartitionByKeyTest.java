@@ -53,6 +53,8 @@ final class PartitionByKeyTest {
     void aWrongNameOrCountIsFoundBeforeAnyRecord() {
         Exception name = assertThrows(ConfigException.class, () -> apply("jaba", 6, null));
         assertTrue(name.getMessage().endsWith("did you mean java?"));
+        Exception tool = assertThrows(ConfigException.class, () -> apply("materialize", 6, null));
+        assertTrue(tool.getMessage().contains("use the partitioner seahash"));
         assertThrows(ConfigException.class, () -> apply("java", 0, null));
     }
 

@@ -48,7 +48,10 @@ final class PartitionerTest {
         Partitioner maxwell = Partitioner.named("maxwell");
         assertEquals("database", maxwell.hashedInput());
         assertEquals("producer_partition_by", maxwell.inputSetting().orElseThrow());
-        assertEquals(2, maxwell.partition("shop", 20));
+        CopartitionException refusal =
+                assertThrows(CopartitionException.class, () -> maxwell.partition("shop", 20));
+        assertEquals("key_not_hashed", refusal.code());
+        assertEquals(2, Copartition.partition("shop", 20, VectorsTest.acceptedName("maxwell")));
         assertEquals("key", Partitioner.named("java").hashedInput());
         assertEquals("none", Partitioner.named("java").inputSetting().orElse("none"));
     }
@@ -75,7 +78,11 @@ final class PartitionerTest {
             }
             Partitioner read = deserialize(bytes.toByteArray());
             assertEquals(name, read.name());
-            assertEquals(original.partition(key, 1000), read.partition(key, 1000), name);
+            if (VectorsTest.acceptedName(name).equals(name)) {
+                assertEquals(original.partition(key, 1000), read.partition(key, 1000), name);
+            } else {
+                assertThrows(CopartitionException.class, () -> read.partition(key, 1000), name);
+            }
         }
     }
 

@@ -247,6 +247,20 @@ final class ProducerPartitionerTest {
     }
 
     @Test
+    void aToolThatNeverHashesTheKeyAndAnAmbiguousNameAreRefused() {
+        for (String setting : new String[] {"partitioner", "partitioner.orders"}) {
+            assertRefused(
+                    "copartition." + setting + ": maxwell hashes the database's name",
+                    setting,
+                    "maxwell");
+            assertRefused(
+                    "copartition." + setting + ": unknown partitioner \"benthos\", it stands for",
+                    setting,
+                    "benthos");
+        }
+    }
+
+    @Test
     void aProducerWithAnUnknownNameDoesNotStart() throws IOException {
         try (ServerSocket broker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Map<String, Object> settings =

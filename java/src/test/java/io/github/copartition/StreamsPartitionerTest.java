@@ -33,6 +33,15 @@ final class StreamsPartitionerTest {
             new StreamsPartitioner<>("librdkafka", new StringSerializer());
 
     @Test
+    void aToolThatNeverHashesTheKeyIsRefused() {
+        CopartitionException refusal =
+                assertThrows(
+                        CopartitionException.class,
+                        () -> new StreamsPartitioner<byte[], String>("ticdc", (topic, key) -> key));
+        assertEquals("key_not_hashed", refusal.code());
+    }
+
+    @Test
     @SuppressWarnings({"deprecation", "removal"})
     void aKeyIsSerializedAndPlaced() {
         StreamPartitioner<String, Long> asStreamsCallsIt = librdkafka;

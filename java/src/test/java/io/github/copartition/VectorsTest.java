@@ -57,7 +57,7 @@ final class VectorsTest {
                 ran.add(error.code());
             }
         }
-        assertEquals(5, ran.size());
+        assertEquals(6, ran.size());
     }
 
     /** The format is in crates/copartition-embed/examples/answers.rs. */
@@ -78,8 +78,7 @@ final class VectorsTest {
             try {
                 Partitioner partitioner =
                         found.computeIfAbsent(
-                                fields.subList(0, 2),
-                                it -> Partitioner.named(it.get(0), it.get(1)));
+                                fields.subList(0, 2), it -> Partitioner.find(it.get(0), it.get(1)));
                 int partition = partitioner.partition(key, Integer.parseInt(fields.get(2)));
                 answer = partitioner.name() + " " + partition;
             } catch (CopartitionException error) {
@@ -90,12 +89,18 @@ final class VectorsTest {
         assertTrue(lines.size() >= 10_000, "only " + lines.size() + " answers");
     }
 
-    private static int compare(JsonObject file, String name) {
+    /**
+     * A tool that never hashes the key is compared through the rule that its error names, which
+     * gives a null key no partition.
+     */
+    private static int compare(JsonObject file, String source) {
+        String name = acceptedName(source);
         JsonArray counts = file.getAsJsonArray("partitions");
         int ran = 0;
         for (JsonElement element : file.getAsJsonArray("rows")) {
             JsonObject row = element.getAsJsonObject();
-            JsonArray answers = row.has(name) ? row.getAsJsonArray(name) : new JsonArray();
+            JsonArray answers = row.has(source) ? row.getAsJsonArray(source) : new JsonArray();
+            boolean isNullForRule = key(row) == null && !name.equals(source);
             for (int i = 0; i < answers.size(); i++, ran++) {
                 String got;
                 try {
@@ -104,10 +109,22 @@ final class VectorsTest {
                 } catch (CopartitionException error) {
                     got = '"' + error.code() + '"';
                 }
-                assertEquals(answers.get(i).toString(), got, () -> name + ", " + row.get("key"));
+                String expected = isNullForRule ? "null" : answers.get(i).toString();
+                assertEquals(expected, got, () -> source + ", " + row.get("key"));
             }
         }
         return ran;
+    }
+
+    /** Returns the name, or for a tool that never hashes the key, the rule that its error names. */
+    static String acceptedName(String name) {
+        try {
+            Copartition.partition("a key that is longer than a window", 6, name);
+            return name;
+        } catch (CopartitionException error) {
+            assertEquals("key_not_hashed", error.code());
+            return error.getMessage().replaceAll(".*use the partitioner ([^,]+),.*", "$1");
+        }
     }
 
     /** Returns null for a call that Java does not have, or a count that is no int. */
@@ -119,10 +136,10 @@ final class VectorsTest {
                     n == wide ? () -> Copartition.partition("a", n, "java") : null;
             case "unknown_partitioner" -> () -> Copartition.partition("a", n, text(row, "name"));
             case "refused" -> () -> Copartition.partition(key(row), n, text(row, "partitioner"));
-            case "unknown_unassigned" -> () -> Partitioner.named("java", text(row, "name"));
+            case "unknown_unassigned" -> () -> Partitioner.find("java", text(row, "name"));
             case "unassigned" ->
                     () ->
-                            Partitioner.named(text(row, "partitioner"), "error")
+                            Partitioner.find(text(row, "partitioner"), "error")
                                     .partition(key(row), n);
             default -> null;
         };
