@@ -370,6 +370,22 @@ fn the_java_drop_in_needs_one_valid_partitioner_name_for_all_topics() -> TestRes
 }
 
 #[test]
+fn only_the_java_drop_in_refuses_to_ignore_keys() -> TestResult {
+    const OURS: &str = "partitioner.class=io.github.copartition.ProducerPartitioner";
+    for (client, class, ignore_keys, expected) in [
+        ("java", OURS, "partitioner.ignore.keys=true", Effect::Refused),
+        ("java@3.2.3", OURS, "partitioner.ignore.keys=true", Effect::Refused),
+        ("java", OURS, "partitioner.ignore.keys=false", Effect::Used),
+        ("java", "partitioner.class=a.Own", "partitioner.ignore.keys=true", Effect::Ignored),
+    ] {
+        let checked = check_config(client, &[class, "copartition.partitioner=java", ignore_keys])?;
+        let finding = checked.settings.iter().find(|found| found.setting.ends_with(".keys"));
+        assert_eq!(finding.map(|found| found.effect), Some(expected), "{class} {ignore_keys}");
+    }
+    Ok(())
+}
+
+#[test]
 fn each_setting_is_reported_with_its_effect() -> TestResult {
     const ROUND_ROBIN: &str =
         "partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";

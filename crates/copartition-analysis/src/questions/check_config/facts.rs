@@ -14,6 +14,7 @@
 //!     .source("kafka-clients 3.2.3, run")
 //! ```
 
+use super::java_class;
 use super::result::Effect::{self, Deprecated, Ignored, Refused, Unknown, Used};
 
 /// A fact about one setting of a client, or a note about the client as a whole.
@@ -191,6 +192,11 @@ pub(super) static FACTS: &[Fact] = &[
         .selects_custom_code()
         .text("your own class decides")
         .source("kafka-clients, KafkaProducer.partition"),
+    Fact::new("java", "partitioner.ignore.keys", Refused)
+        .value(ValuePattern::OneOf(&["true"]))
+        .when(When::SetTo("partitioner.class", java_class::CLASS_NAME))
+        .text("copartition's class refuses it; the producer does not start")
+        .source("copartition, ProducerPartitioner.configure"),
     Fact::new("java", "partitioner.ignore.keys", Ignored)
         .until("3.3.0")
         .text("unknown before 3.3.0: the producer only logs a warning")
