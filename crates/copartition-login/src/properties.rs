@@ -133,7 +133,8 @@ impl Properties {
     /// A line is `name=value`, `name: value` or `name value`. `#` and `!` start a comment, and a
     /// trailing `\` joins a line with the next, except in `sasl.password`. If the file has settings
     /// that only Java has, or `\:` or `\=` in a value that is not a secret, `\` is an escape
-    /// character. Otherwise it is an ordinary character, as in kcat's files.
+    /// character; the latter does not count beside `sasl.password`. Otherwise the file is read as
+    /// kcat does: `\` is dropped before `:` and `=`, and is an ordinary character elsewhere.
     ///
     /// Java accepts any other line too. Such a line may be part of a secret, so it is added under
     /// the name `FILE:LINE`, and later ignored like any setting that librdkafka does not know.
@@ -184,6 +185,17 @@ impl Properties {
     /// Adds one setting, which overrides earlier settings of the same name.
     pub fn add(&mut self, name: &str, value: &str) {
         self.entries.push(Property { name: name.into(), value: value.into(), is_from_file: false });
+    }
+
+    /// Removes the settings for which `keep` returns false.
+    pub fn retain(&mut self, keep: impl Fn(&Property) -> bool) {
+        self.unresolved_references.retain_mut(|reference| {
+            let index = reference.entry_index;
+            reference.entry_index =
+                self.entries.iter().take(index).filter(|entry| keep(entry)).count();
+            self.entries.get(index).is_some_and(&keep)
+        });
+        self.entries.retain(keep);
     }
 
     /// Returns a copy of these settings with `defaults` inserted before them.
@@ -311,6 +323,19 @@ mod tests {
             assert_eq!(names, ["a", "f:3"]);
         }
         Ok(())
+    }
+
+    #[test]
+    fn an_unresolved_reference_stays_with_its_setting_when_others_are_removed() {
+        let mut properties = Properties::default();
+        for (entry_index, name) in ["a", "b", "c"].into_iter().enumerate() {
+            properties.add(name, "");
+            let reference = UnresolvedReference { entry_index, error: name.into() };
+            properties.unresolved_references.push(reference);
+        }
+        properties.retain(|property| property.name != "b");
+        let errors = ["a", "b", "c"].map(|name| properties.unresolved_reference_error(name));
+        assert_eq!(errors, [Some("a"), None, Some("c")]);
     }
 
     #[test]

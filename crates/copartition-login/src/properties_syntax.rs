@@ -1,7 +1,7 @@
 //! Parses the lines of a properties file, in the dialect of Java or of kcat.
 //!
 //! In a file for Java, `\` is an escape character. In a file for kcat it is an ordinary character,
-//! for example in a password. A file does not declare its dialect, so [`parse_lines`] infers it
+//! except before `:` and `=`. A file does not declare its dialect, so [`parse_lines`] infers it
 //! from the settings.
 
 use copartition_message::{Error, MAX_SETTINGS};
@@ -44,18 +44,15 @@ struct SplitLine<'a> {
     has_separator: bool,
 }
 
-/// Parses a properties file. Escapes are resolved only if a setting shows that the file is for
-/// Java.
+/// Parses a properties file. It is read as kcat does, unless its settings show that it is for Java.
 ///
 /// # Errors
 ///
 /// The file has more than [`MAX_SETTINGS`] logical lines. The error starts with `file_name`.
 pub fn parse_lines(file_name: &str, text: &str) -> Result<Vec<LogicalLine>, Error> {
     let lines = join_lines(file_name, text)?;
-    let mut settings = lines.iter().filter_map(|line| split_setting(&line.text));
-    let is_java_file = settings.any(|(name, value)| indicates_java_dialect(name, value));
-
-    let decode = |text: &str| if is_java_file { unescape(text) } else { text.into() };
+    let settings: Vec<_> = lines.iter().filter_map(|line| split_setting(&line.text)).collect();
+    let decode = if is_java_dialect(&settings) { unescape } else { unescape_like_kcat };
     let parse_line = |line: &JoinedLine| LogicalLine {
         number: line.number,
         name_and_value: split_setting(&line.text)
@@ -71,20 +68,25 @@ pub(crate) fn parse_java(file_name: &str, text: &str) -> Result<Vec<(String, Str
     Ok(split_lines.map(|line| (unescape(line.name), unescape(line.value))).collect())
 }
 
-/// Returns whether a setting shows that its file was written for Java.
+/// Returns whether a file's settings show that it was written for Java.
 ///
 /// This is true for `key.serializer=x`, which only Java has, and for `bootstrap.servers=a\:1`. It
-/// is false for `sasl.password=a\:b`.
-fn indicates_java_dialect(name: &str, value: &str) -> bool {
-    let is_java_only_name = JAVA_ONLY_NAMES.contains(&name)
-        || JAVA_ONLY_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
-        || JAVA_ONLY_SUFFIXES.iter().any(|suffix| name.ends_with(suffix));
+/// is false for the latter beside `sasl.password`, which only librdkafka has.
+fn is_java_dialect(settings: &[(&str, &str)]) -> bool {
+    let has_java_only_name = settings.iter().any(|(name, _)| {
+        JAVA_ONLY_NAMES.contains(name)
+            || JAVA_ONLY_PREFIXES.iter().any(|prefix| name.starts_with(prefix))
+            || JAVA_ONLY_SUFFIXES.iter().any(|suffix| name.ends_with(suffix))
+    });
 
     // Java writes a `\` before each `:` and `=`. A secret may contain these pairs by chance.
-    let has_escaped_separator = value.contains("\\:") || value.contains("\\=");
-    let is_secret = ["pass", "secret", "user.info"].iter().any(|word| name.contains(word));
+    let has_escaped_separator = settings.iter().any(|(name, value)| {
+        let is_secret = ["pass", "secret", "user.info"].iter().any(|word| name.contains(word));
+        !is_secret && (value.contains("\\:") || value.contains("\\="))
+    });
+    let has_librdkafka_password = settings.iter().any(|(name, _)| *name == "sasl.password");
 
-    is_java_only_name || (has_escaped_separator && !is_secret)
+    has_java_only_name || (has_escaped_separator && !has_librdkafka_password)
 }
 
 /// Drops blank lines and comments, and joins each line that ends with an unescaped `\` to the next
@@ -162,6 +164,18 @@ fn split_like_java(line: &str) -> SplitLine<'_> {
     let after_separator = rest.trim().strip_prefix(['=', ':']);
     let value = after_separator.unwrap_or(rest).trim();
     SplitLine { name, value, has_separator: after_separator.is_some() }
+}
+
+/// Removes all backslashes directly before a `:` or `=`, and keeps the others.
+fn unescape_like_kcat(escaped_text: &str) -> String {
+    let mut text = String::with_capacity(escaped_text.len());
+    for c in escaped_text.chars() {
+        if c == ':' || c == '=' {
+            text.truncate(text.trim_end_matches('\\').len());
+        }
+        text.push(c);
+    }
+    text
 }
 
 /// Resolves Java's backslash escapes. An invalid `\u` escape becomes U+FFFD.

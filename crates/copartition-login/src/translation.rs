@@ -147,6 +147,13 @@ impl Properties {
         Ok(())
     }
 
+    /// Returns whether the client reads aborted records and open transactions. A file's
+    /// `isolation.level` is ignored.
+    pub fn reads_uncommitted(&self) -> bool {
+        let level = self.entries().iter().rfind(|entry| entry.name == "isolation.level");
+        level.is_some_and(|level| !level.is_from_file && level.value == "read_uncommitted")
+    }
+
     /// Returns whether authentication needs a token that librdkafka cannot obtain by itself.
     pub fn needs_token(&self) -> bool {
         if !self.protocol_uses("SASL") {
@@ -233,6 +240,9 @@ impl Properties {
         };
         match name {
             "bootstrap.servers" => set(name, &strip_listener_names(value)),
+
+            // A file may belong to an application that reads aborted records. A check must not.
+            "isolation.level" if *is_from_file => {}
 
             // An application may wait long for a full fetch. To our tools, that would look like a
             // broker that does not respond.

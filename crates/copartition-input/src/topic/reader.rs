@@ -32,7 +32,7 @@ pub struct TopicRequest {
     /// The topic's name.
     pub topic: String,
     /// The client's configuration, at least `bootstrap.servers`. With `isolation.level` set to
-    /// `read_uncommitted`, records of aborted and open transactions are read too.
+    /// `read_uncommitted`, but not by a file, aborted and open transactions are read too.
     pub properties: Properties,
     /// The part of each partition to read.
     pub offsets: OffsetRange,
@@ -158,7 +158,7 @@ impl TopicReader {
             PartitionCount::try_from(count).map_err(|error| topic_error(error.to_string()))?;
 
         let mut monitor = LeaderMonitor::new(consumer, &topic, leader_timeout, print_note);
-        let high_watermarks = if properties.get("isolation.level") == Some("read_uncommitted") {
+        let high_watermarks = if properties.reads_uncommitted() {
             // Open transactions hide nothing, so there is nothing to wait for.
             Vec::new()
         } else {

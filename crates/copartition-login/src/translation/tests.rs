@@ -91,7 +91,28 @@ fn rare_java_syntax_is_parsed_like_java_except_in_sasl_password() {
         &[("bootstrap.servers", "a:1,b:2"), ("client.id", "x=y"), ("acks", "1")],
     );
     assert_translates_to("sasl.password=a\\\nacks=1", &[("sasl.password", "a\\"), ("acks", "1")]);
-    assert_translates_to(r"sasl.password=a\:b", &[("sasl.password", r"a\:b")]);
+}
+
+/// The expected values follow `read_conf_file` of kcat.
+#[test]
+fn a_file_for_kcat_loses_only_the_backslashes_before_a_colon_or_an_equals_sign() {
+    assert_translates_to(r"sasl.password=a\=\:b\\=c\d", &[("sasl.password", r"a=:b=c\d")]);
+    assert_translates_to(
+        "bootstrap.servers=a\\:1\nsasl.password=a\\b",
+        &[("bootstrap.servers", "a:1"), ("sasl.password", r"a\b")],
+    );
+}
+
+#[test]
+fn the_isolation_level_counts_only_outside_of_a_file() {
+    let mut properties = parse_file("isolation.level=read_uncommitted");
+    assert_eq!(translate(&properties), Ok(Vec::new()));
+    assert!(!properties.reads_uncommitted());
+
+    properties.add("isolation.level", "read_uncommitted");
+    let expected = ("isolation.level".to_string(), "read_uncommitted".to_string());
+    assert_eq!(translate(&properties), Ok(vec![expected]));
+    assert!(properties.reads_uncommitted());
 }
 
 /// The expected names are those of `openssl ciphers -stdname`.

@@ -64,6 +64,16 @@ def test_one_hidden_record_means_cannot_tell(shop, topic, checks):
     run_all(shop, topic, commands, exits=0)
 
 
+def test_a_files_isolation_level_does_not_reveal_aborted_records(shop, topic, tmp_path):
+    producer = transactional(shop, topic)
+    begin(producer, topic, [b"aborted"])
+    producer.abort_transaction(SECONDS)
+    setting, file = "isolation.level=read_uncommitted", tmp_path / "client.properties"
+    file.write_text(setting)
+    run_all(shop, topic, [("find", "aborted", "-F", file)], exits=3)
+    run_all(shop, topic, [("find", "aborted", "-F", file, "-X", setting)], exits=0)
+
+
 def test_a_fault_before_an_open_transaction_stands(shop, topic, checks):
     shop.send(topic, KEYS, LIBRDKAFKA)
     producer = transactional(shop, topic)
