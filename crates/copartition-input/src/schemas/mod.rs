@@ -22,6 +22,8 @@ mod protobuf;
 #[cfg(feature = "registry")]
 mod protobuf_built_ins;
 #[cfg(feature = "registry")]
+mod proxy;
+#[cfg(feature = "registry")]
 mod registry;
 #[cfg(feature = "registry")]
 mod retries;

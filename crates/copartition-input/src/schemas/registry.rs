@@ -12,9 +12,11 @@ use copartition_analysis::SchemaLanguage;
 use copartition_login::Properties;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
-use ureq::Agent;
+use ureq::http::Uri;
+use ureq::{Agent, ProxyProtocol};
 
 use super::authentication::{authentication_headers, tls_config};
+use super::proxy::EnvironmentProxy;
 use super::retries::RetryPolicy;
 use super::schema_source::{MAX_FILE_BYTES, SchemaSource, detect_language};
 use super::url::split_credentials;
@@ -37,6 +39,7 @@ pub(super) struct RegistryClient {
     /// The base URL, without credentials so that it can be printed.
     url: String,
     agent: Agent,
+    proxy: Option<EnvironmentProxy>,
     /// The authentication headers, which are sent with every request.
     headers: Vec<(&'static str, String)>,
     retries: RetryPolicy,
@@ -108,17 +111,27 @@ impl RegistryClient {
             ));
         }
 
+        // An invalid URL needs no proxy, because each request for it fails before it is sent.
+        let proxy = match url.parse::<Uri>() {
+            Ok(uri) => EnvironmentProxy::for_url(&uri)?,
+            Err(_) => None,
+        };
+        let is_proxy_encrypted =
+            proxy.as_ref().is_some_and(|chosen| chosen.proxy.protocol() == ProxyProtocol::Https);
+
         // A redirect could lead to a host that the user has not named.
         let mut config = Agent::config_builder()
             .http_status_as_error(false)
             .max_redirects(0)
+            .proxy(proxy.as_ref().map(|chosen| chosen.proxy.clone()))
             .timeout_global(Some(REQUEST_TIMEOUT));
-        if is_encrypted {
+        if is_encrypted || is_proxy_encrypted {
             config = config.tls_config(tls_config(properties)?);
         }
         Ok(Self {
             url: url.trim_end_matches('/').into(),
             agent: config.build().into(),
+            proxy,
             headers: authentication_headers(credentials, properties)?,
             retries: RetryPolicy::from_properties(properties)?,
         })
@@ -329,7 +342,11 @@ impl RegistryClient {
     }
 
     fn request_failed(&self, message: String) -> RegistryError {
-        RegistryError::RequestFailed(format!("Schema Registry {}: {message}", self.url))
+        let route = match &self.proxy {
+            Some(proxy) => format!(", through {}", proxy.describe()),
+            None => String::new(),
+        };
+        RegistryError::RequestFailed(format!("Schema Registry {}{route}: {message}", self.url))
     }
 }
 
