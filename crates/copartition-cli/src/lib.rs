@@ -65,6 +65,7 @@ use std::ffi::OsString;
 use std::io::Write;
 use std::process::ExitCode;
 
+use clap::parser::ValueSource;
 use clap::{ArgMatches, CommandFactory};
 use copartition_input::Properties;
 
@@ -116,7 +117,8 @@ fn execute(cli: &Cli, matches: &ArgMatches, argv: &[OsString], output: &mut Outp
     html_page::reject_input_as_page(matches, parser)?;
     if let Some(schemas) = cli.schemas() {
         let sub_matches = matches.subcommand().map_or(matches, |(_, sub_matches)| sub_matches);
-        schemas.open(key_subjects(sub_matches), || read_registry_properties(sub_matches))?;
+        schemas
+            .open(key_subjects(sub_matches), |url| read_registry_properties(sub_matches, url))?;
     }
 
     unused_flags::print_notes(&cli.command, matches);
@@ -154,11 +156,17 @@ fn dispatch(command: &Command, output: &mut Output) -> CliResult {
 
 /// Reads the properties of `-F`, `-X` and `-b` for the Schema Registry. The flags are looked up by
 /// their ids, because commands declare them in different argument groups.
-fn read_registry_properties(matches: &ArgMatches) -> CliResult<Properties> {
+fn read_registry_properties(matches: &ArgMatches, url: &str) -> CliResult<Properties> {
     let file = matches.try_get_one::<OsString>("command_config").ok().flatten();
     let pairs = matches.try_get_many::<String>("property").ok().flatten();
-    let servers = matches.try_get_one::<String>("bootstrap_server").ok().flatten();
-    read_properties(file, pairs.into_iter().flatten(), servers)
+    let mut servers = matches.try_get_one::<String>("bootstrap_server").ok().flatten();
+    // The default of `-b` in `where` is only printed, and selects no cluster.
+    if servers.is_some()
+        && matches.value_source("bootstrap_server") == Some(ValueSource::DefaultValue)
+    {
+        servers = None;
+    }
+    read_properties(file, pairs.into_iter().flatten(), servers, Some(url))
 }
 
 /// Returns the registry subjects of the keys: the value of `--subject`, or else `TOPIC-key` for

@@ -77,15 +77,15 @@ impl SchemaSourceArgs {
     /// return `None`.
     ///
     /// `subjects` are the keys' subjects, which show in which of the registry's contexts a schema
-    /// id is looked up. `load_properties` is only called for a registry.
+    /// id is looked up. `load_properties` is only called for a registry, with its URL.
     pub(crate) fn open(
         &self,
         subjects: Vec<String>,
-        load_properties: impl FnOnce() -> CliResult<Properties>,
+        load_properties: impl FnOnce(&str) -> CliResult<Properties>,
     ) -> CliResult<()> {
         let schemas = match (&self.schema_registry, &self.key_schema) {
             (Some(url), _) => {
-                KeySchemas::from_registry(url, &load_properties()?, subjects, print_note)
+                KeySchemas::from_registry(url, &load_properties(url)?, subjects, print_note)
             }
             (None, Some(file)) => KeySchemas::from_file(file.as_ref(), print_note),
             (None, None) => return Ok(()),

@@ -1,6 +1,8 @@
 //! Prints notes and errors on stderr, where they do not mix with the results on stdout.
 
+use std::collections::BTreeSet;
 use std::io::{self, Write};
+use std::sync::Mutex;
 
 use copartition_analysis::escape_invisible;
 
@@ -16,4 +18,12 @@ pub(crate) fn print_note(text: &str) {
         None => (text, ""),
     };
     let _ = writeln!(io::stderr(), "copartition: {}{ellipsis}", escape_invisible(text));
+}
+
+/// Prints a note like [`print_note`], unless this function has already printed the same text.
+pub(crate) fn print_note_once(text: &str) {
+    static PRINTED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    if PRINTED.lock().is_ok_and(|mut printed| printed.insert(text.into())) {
+        print_note(text);
+    }
 }

@@ -44,7 +44,7 @@ mod schemas;
 mod topic;
 
 pub use config::{parse_settings, read_settings};
-pub use copartition_login::{Properties, TokenCommand};
+pub use copartition_login::{Properties, Property, TokenCommand};
 pub use formats::{
     DateOrder, DetectedInput, InputFormat, KeyField, PipeReader, ReadOptions, ReadPurpose, detect,
     open, open_parquet,

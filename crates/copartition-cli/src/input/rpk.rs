@@ -2,11 +2,25 @@
 //!
 //! The variables describe one cluster, that of `RPK_BROKERS`. Without it, all of them are ignored.
 
-use std::sync::Once;
+use std::collections::BTreeMap;
 
 use copartition_input::Properties;
 
-use crate::stderr::print_note;
+use crate::error::{CliError, CliResult};
+
+const TLS_ENABLED: &str = "RPK_TLS_ENABLED";
+const SKIP_VERIFY: &str = "RPK_TLS_INSECURE_SKIP_VERIFY";
+
+/// The SASL mechanisms with which `rpk` sends a user and a password.
+const MECHANISMS: [&str; 3] = ["SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN"];
+
+/// The older names that `rpk` also reads, each with the variable that overrides it.
+const OLD_TLS_NAMES: [(&str, &str); 4] = [
+    ("REDPANDA_TLS_CA", "RPK_TLS_CA"),
+    ("REDPANDA_TLS_TRUSTSTORE", "RPK_TLS_CA"),
+    ("REDPANDA_TLS_CERT", "RPK_TLS_CERT"),
+    ("REDPANDA_TLS_KEY", "RPK_TLS_KEY"),
+];
 
 /// A variable that names a TLS file.
 struct TlsVariable {
@@ -39,107 +53,122 @@ const TLS_VARIABLES: [TlsVariable; 3] = [
     },
 ];
 
-/// The client properties that `rpk`'s variables stand for.
-pub(super) struct RpkEnvironment(Properties);
+/// The environment variables for `rpk` that are not empty, by name.
+pub(super) struct RpkEnvironment(BTreeMap<String, String>);
 
 impl RpkEnvironment {
     /// Reads the variables. Returns `None` if `RPK_BROKERS` is unset or empty.
     pub(super) fn read() -> Option<Self> {
-        let mut properties = Properties::default();
-        properties.add("bootstrap.servers", &non_empty_env("RPK_BROKERS")?);
-
-        let tls_files: Vec<_> = TLS_VARIABLES
-            .iter()
-            .filter_map(|variable| Some((variable.property, non_empty_env(variable.name)?)))
+        let variables: BTreeMap<String, String> = std::env::vars_os()
+            .map(|(name, value)| (name.to_string_lossy().into(), value.to_string_lossy().into()))
+            .filter(|(name, value): &(String, String)| {
+                (name.starts_with("RPK_") || name.starts_with("REDPANDA_")) && !value.is_empty()
+            })
             .collect();
-        let has_tls =
-            !tls_files.is_empty() || non_empty_env("RPK_TLS_ENABLED").as_deref() == Some("true");
-        let user = non_empty_env("RPK_USER");
-        let protocol = match (has_tls, user.is_some()) {
+        variables.contains_key("RPK_BROKERS").then_some(Self(variables))
+    }
+
+    /// Returns the value of `RPK_BROKERS`.
+    pub(super) fn brokers(&self) -> &str {
+        self.get("RPK_BROKERS").unwrap_or_default()
+    }
+
+    /// Returns whether the variables have a user, or turn TLS on.
+    pub(super) fn has_login(&self) -> bool {
+        self.get("RPK_USER").is_some() || self.has_tls().unwrap_or(true)
+    }
+
+    /// Returns `properties` with the variables as their defaults. Fails if a variable cannot be
+    /// obeyed.
+    pub(super) fn fill_gaps(&self, properties: &Properties) -> CliResult<Properties> {
+        self.reject_unsupported_tls_variables()?;
+        let user = self.get("RPK_USER");
+        let protocol = match (self.has_tls()?, user.is_some()) {
             (false, false) => "PLAINTEXT",
             (true, false) => "SSL",
             (false, true) => "SASL_PLAINTEXT",
             (true, true) => "SASL_SSL",
         };
-        properties.add("security.protocol", protocol);
+        let mut defaults =
+            vec![("bootstrap.servers", self.brokers()), ("security.protocol", protocol)];
 
-        for (property, file) in &tls_files {
-            properties.add(property, file);
+        for variable in &TLS_VARIABLES {
+            if let Some(file) = self.get(variable.name)
+                && !variable.is_overridden(properties)
+            {
+                defaults.push((variable.property, file));
+            }
+        }
+        // Properties that name the certificates to trust ask for the broker to be verified.
+        let [ca_variable, ..] = &TLS_VARIABLES;
+        if self.get_bool(SKIP_VERIFY)? == Some(true) && !ca_variable.is_overridden(properties) {
+            defaults.push(("enable.ssl.certificate.verification", "false"));
         }
         if let Some(user) = user {
-            let mechanism = non_empty_env("RPK_SASL_MECHANISM").unwrap_or("SCRAM-SHA-256".into());
-            properties.add("sasl.mechanism", &mechanism);
-            properties.add("sasl.username", &user);
-            properties.add("sasl.password", &non_empty_env("RPK_PASS").unwrap_or_default());
+            defaults.push(("sasl.mechanism", self.mechanism()?));
+            defaults.push(("sasl.username", user));
+            defaults.push(("sasl.password", self.get("RPK_PASS").unwrap_or_default()));
         }
-        Some(Self(properties))
+        Ok(properties.with_defaults(defaults.into_iter()))
     }
 
-    /// Returns `properties`, which come from flags alone, with all variables as their defaults.
-    pub(super) fn add_to_flags(&self, properties: &Properties) -> Properties {
-        properties.with_defaults(self.settings())
+    /// Returns whether to use TLS. As in `rpk`, each of the other TLS variables turns it on too,
+    /// even `RPK_TLS_INSECURE_SKIP_VERIFY=false`.
+    fn has_tls(&self) -> CliResult<bool> {
+        Ok(self.get_bool(TLS_ENABLED)? == Some(true)
+            || self.get(SKIP_VERIFY).is_some()
+            || TLS_VARIABLES.iter().any(|variable| self.get(variable.name).is_some()))
     }
 
-    /// Returns `properties`, which include a file, with the variables that fill their gaps.
-    ///
-    /// The file may be for another cluster, which must not get `rpk`'s login. So no variable is
-    /// used if `properties` name a broker that is not in `RPK_BROKERS`.
-    pub(super) fn add_to_file(&self, properties: Properties) -> Properties {
-        let rpk_brokers = list_brokers(&self.0);
-        if list_brokers(&properties).iter().all(|broker| rpk_brokers.contains(broker)) {
-            let gaps = self.settings().filter(|(name, _)| !has_alternative(&properties, name));
-            return properties.with_defaults(gaps);
+    /// Fails for a TLS variable that is not read, because ignoring it could expose the password.
+    fn reject_unsupported_tls_variables(&self) -> CliResult<()> {
+        for (old_name, name) in OLD_TLS_NAMES {
+            if self.get(old_name).is_some() && self.get(name).is_none() {
+                return Err(CliError::Message(format!("{old_name} is not supported: set {name}")));
+            }
         }
-
-        if self.0.is_secured() {
-            // A command reads its properties for each topic, and again for a Schema Registry.
-            static NOTE: Once = Once::new();
-            NOTE.call_once(|| {
-                print_note(
-                    "not using rpk's login and TLS variables for brokers that are not in \
-                     RPK_BROKERS",
-                );
-            });
+        for name in self.0.keys().filter(|name| name.starts_with("RPK_TLS_")) {
+            let is_supported = [TLS_ENABLED, SKIP_VERIFY].contains(&name.as_str())
+                || TLS_VARIABLES.iter().any(|variable| variable.name == name);
+            if !is_supported {
+                return Err(CliError::Message(format!(
+                    "{name} is not supported: unset it, and put the TLS settings in a file for -F"
+                )));
+            }
         }
-        properties
+        Ok(())
     }
 
-    fn settings(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.0.entries().iter().map(|entry| (entry.name.as_str(), entry.value.as_str()))
+    /// Returns the SASL mechanism, which `rpk` accepts in any letter case.
+    fn mechanism(&self) -> CliResult<&'static str> {
+        let value = self.get("RPK_SASL_MECHANISM").unwrap_or("SCRAM-SHA-256");
+        MECHANISMS.into_iter().find(|name| name.eq_ignore_ascii_case(value)).ok_or_else(|| {
+            let names = MECHANISMS.join(", ");
+            CliError::Message(format!("RPK_SASL_MECHANISM must be one of {names}, got {value}"))
+        })
+    }
+
+    /// Parses a variable like Go's `strconv.ParseBool`, which `rpk` uses.
+    fn get_bool(&self, name: &str) -> CliResult<Option<bool>> {
+        match self.get(name) {
+            None => Ok(None),
+            Some("1" | "t" | "T" | "true" | "True" | "TRUE") => Ok(Some(true)),
+            Some("0" | "f" | "F" | "false" | "False" | "FALSE") => Ok(Some(false)),
+            Some(value) => {
+                Err(CliError::Message(format!("{name} must be true or false, got {value}")))
+            }
+        }
+    }
+
+    fn get(&self, name: &str) -> Option<&str> {
+        self.0.get(name).map(String::as_str)
     }
 }
 
-/// Returns whether `properties` have their own version of the TLS setting `name`, under another
-/// name. A setting of the same name overrides a default anyway, and so does a JAAS login.
-fn has_alternative(properties: &Properties, name: &str) -> bool {
-    let variable = TLS_VARIABLES.iter().find(|variable| variable.property == name);
-    let alternatives = variable.map(|variable| variable.alternatives).unwrap_or_default();
-    alternatives.iter().any(|alternative| properties.is_set(alternative))
-}
-
-/// Returns each bootstrap server in lower case, without a listener name or the default port.
-fn list_brokers(properties: &Properties) -> Vec<String> {
-    let normalize = |broker: &str| {
-        let address = broker.split_once("://").map_or(broker, |(_, address)| address);
-        address.strip_suffix(":9092").unwrap_or(address).to_ascii_lowercase()
-    };
-    let brokers = properties.get("bootstrap.servers").unwrap_or_default().split([',', ' ']);
-    brokers.map(str::trim).filter(|broker| !broker.is_empty()).map(normalize).collect()
-}
-
-/// Returns the value of an environment variable, unless it is unset or empty.
-fn non_empty_env(name: &str) -> Option<String> {
-    std::env::var(name).ok().filter(|value| !value.is_empty())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn brokers_are_compared_without_case_listener_name_and_default_port() {
-        let mut properties = Properties::default();
-        properties.add("bootstrap.servers", "A:9092, SSL://b:9093 c,[::1]:9092,d:19092,");
-        assert_eq!(list_brokers(&properties), ["a", "b:9093", "c", "[::1]", "d:19092"]);
+impl TlsVariable {
+    /// Returns whether `properties` have their own version of these certificates or this key.
+    fn is_overridden(&self, properties: &Properties) -> bool {
+        properties.is_set(self.property)
+            || self.alternatives.iter().any(|name| properties.is_set(name))
     }
 }

@@ -1,4 +1,4 @@
-"""rpk's variables describe one cluster. With a properties file, no other cluster gets them."""
+"""rpk's variables describe one cluster. No other cluster gets them."""
 
 import subprocess
 
@@ -94,10 +94,17 @@ def test_a_file_for_the_same_cluster_gets_the_variables(secured, topic, file, na
     assert NOTE not in done.stderr
 
 
-def test_without_a_file_the_variables_also_apply_to_other_brokers(secured, topic):
-    done = verify(secured, topic, OTHER_CLUSTER | LOGIN | TLS, "-b", secured.address("SASL_SSL"))
-    assert done.returncode == 0, done.stderr
-    assert NOTE not in done.stderr
+def test_skipping_verification_accepts_an_unknown_certificate(secured, topic, file):
+    variables = {"RPK_BROKERS": secured.address("SASL_SSL")} | LOGIN | TLS
+    variables["RPK_TLS_CA"] = "stranger.pem"
+    for value, status in (("false", 2), ("1", 0)):
+        variables["RPK_TLS_INSECURE_SKIP_VERIFY"] = value
+        done = verify(secured, topic, variables)
+        assert done.returncode == status, done.stderr
+
+    file.write_text("ssl.ca.location=stranger.pem")
+    done = verify(secured, topic, variables, "-F", file)
+    assert done.returncode == 2 and "certificate" in done.stderr
 
 
 @pytest.mark.parametrize(
