@@ -11,7 +11,8 @@ pub(crate) const EXIT_INTERRUPTED: u8 = 130;
 
 /// An error that stops a command. [`crate::run`] prints it and chooses the exit status.
 pub(crate) enum CliError {
-    /// The reader of stdout has closed the pipe, as `head` does. The CLI then exits successfully.
+    /// The reader of stdout has closed the pipe, as `head` does. A command that prints while it
+    /// reads then stops, and exits successfully.
     StdoutClosed,
     /// A one-line message for stderr. It must not contain data from records, because it is printed
     /// unchanged under `--redact`.

@@ -86,10 +86,7 @@ pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
     };
 
     let mut is_header_written = false;
-    let mut on_new_records = |search: &Find| -> CliResult<()> {
-        if !is_streaming {
-            return Ok(());
-        }
+    let mut write_new_records = |search: &Find, output: &mut Output| -> CliResult<()> {
         if format == OutputFormat::Csv {
             let CsvTable { header, rows } = search.to_csv();
             if !is_header_written {
@@ -101,6 +98,14 @@ pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
             search.write_rows(output)?;
         }
         output.flush()
+    };
+    let mut on_new_records = |search: &Find| -> CliResult<()> {
+        if !is_streaming {
+            return Ok(());
+        }
+        // The search goes on without a reader, because a later record can still make it fail.
+        let written = write_new_records(search, output);
+        output.ignore_closed_stdout(written)
     };
     // The first pass reads the key's own partition, and `--all-partitions` adds the others.
     for is_in_pass in search.read_passes() {

@@ -112,12 +112,22 @@ impl Output {
             }
             None => Ok(()),
         };
-        stdout_status?;
+        self.ignore_closed_stdout(stdout_status)?;
         page_status?;
 
         // A check's status already allows for the coverage, but that of `spread`, `plan` or `find`
         // does not.
         self.finish(coverage.adjust_status(result.status()), &report, args.format())
+    }
+
+    /// Treats a write to a closed pipe as a success, and discards all further output. The command
+    /// then ends with the status of its result, although a reader such as `head` has stopped early.
+    pub(crate) fn ignore_closed_stdout(&mut self, written: CliResult<()>) -> CliResult<()> {
+        if matches!(written, Err(CliError::StdoutClosed)) {
+            self.writer = BufWriter::new(Box::new(io::sink()));
+            return Ok(());
+        }
+        written
     }
 
     /// Returns the exit status for `status`. If the result is inconclusive and the format is one

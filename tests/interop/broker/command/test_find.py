@@ -107,6 +107,23 @@ def test_a_key_that_is_not_there_is_not_found(new_topic):
     assert found["records"] == [] and said.endswith("not found on any partition\n")
 
 
+def test_a_split_key_fails_although_the_reader_has_stopped(new_topic):
+    topic = new_topic(6)
+    topic.send([b"user-3"])
+    topic.send([b"user-3"], partition_of=lambda key: 0)
+    asked = ("-t", topic.name, "-b", topic.bootstrap_servers, "--all-partitions")
+    reader, writer = os.pipe()
+    os.close(reader)
+    with open(writer, "wb") as closed_pipe:
+        done = subprocess.run(
+            [CLI, "find", KEY, *asked, "--format", "csv"],
+            stdout=closed_pipe,
+            timeout=SECONDS,
+            env={"KCAT_CONFIG": ""},
+        )
+    assert done.returncode == 1
+
+
 def test_a_split_key_is_found_elsewhere_only_when_all_partitions_are_read(new_topic):
     topic = new_topic(6)
     topic.send([b"user-3"])
