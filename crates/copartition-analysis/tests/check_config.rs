@@ -113,6 +113,23 @@ fn no_row_is_accepted_with_words_after_its_value() -> TestResult {
 }
 
 #[test]
+fn faust_cannot_be_judged_if_its_producer_has_a_confluent_url() -> TestResult {
+    for (settings, cannot_tell) in [
+        (&["broker=kafka://a:9092"][..], false),
+        (&["broker=kafka://confluent:9092"], false),
+        (&["broker=confluent://a:9092"], true),
+        (&["broker='confluent://a:9092'"], true),
+        (&["broker=['confluent://a:9092']"], true),
+        (&["broker=kafka://a:9092", "broker_producer=confluent://a:9092"], true),
+        (&["broker=confluent://a:9092", "broker_producer=kafka://a:9092"], false),
+        (&["broker_consumer=confluent://a:9092"], false),
+    ] {
+        assert_eq!(check_config("faust", settings)?.cannot_tell, cannot_tell, "{settings:?}");
+    }
+    Ok(())
+}
+
+#[test]
 fn words_for_people_are_not_part_of_a_name_or_value() -> TestResult {
     for (client, line, expected) in [
         ("confluent-kafka", "partitioner=murmur2_random in production", Some(Effect::Refused)),

@@ -62,7 +62,7 @@ pub(super) enum ValuePattern {
     Any,
     OneOf(&'static [&'static str]),
     NoneOf(&'static [&'static str]),
-    Contains(char),
+    Contains(&'static str),
     /// The setting has a value other than an empty text or an empty list.
     NonEmpty,
     /// The value is in quotes, and the program that reads the file keeps them.
@@ -347,13 +347,13 @@ pub(super) static FACTS: &[Fact] = &[
         .source(MAXWELL_SOURCE),
     // Canal's `partitionHash` has the form TABLES or TABLES:COLUMNS.
     Fact::new("canal", "canal.mq.partitionHash", Used)
-        .value(ValuePattern::Contains(':'))
+        .value(ValuePattern::Contains(":"))
         .when(When::SetTo("canal.mq.database.hash", "false"))
         .since("1.1.5")
         .selects("canal:no_database_hash")
         .source(CANAL_SOURCE),
     Fact::new("canal", "canal.mq.partitionHash", Used)
-        .value(ValuePattern::Contains(':'))
+        .value(ValuePattern::Contains(":"))
         .since("1.1.3")
         .selects("canal")
         .text("for the tables that have columns here; others are hashed by their name")
@@ -781,6 +781,8 @@ pub(super) static FACTS: &[Fact] = &[
         )
         .source("@platformatic/kafka 1.35.0, 2.12.1, run"),
     // Python, Lua and Ruby.
+    faust_confluent_url("broker").when(When::NotSet("broker_producer")),
+    faust_confluent_url("broker_producer"),
     Fact::new("kafka-python", "partitioner", Refused)
         .value(ValuePattern::OneOf(&[
             "Murmur2Partitioner",
@@ -852,6 +854,17 @@ pub(super) const LIBRDKAFKA_PARTITIONERS: &[&str] = &[
     "fnv1a",
     "fnv1a_random",
 ];
+
+/// Returns the fact that Faust produces with librdkafka if the URL in `setting` selects it.
+const fn faust_confluent_url(setting: &'static str) -> Fact {
+    Fact::new("faust", setting, Unknown)
+        .value(ValuePattern::Contains("confluent://"))
+        .text(
+            "with a confluent:// URL, Faust produces with librdkafka and ignores \
+             producer_partitioner: check confluent-kafka instead",
+        )
+        .source("faust-streaming 0.15.3, faust/transport/drivers/confluent.py")
+}
 
 /// Returns the fact that librdkafka does not trim the end of the partitioner's name in `setting`.
 const fn librdkafka_whitespace(client: &'static str, setting: &'static str) -> Fact {
