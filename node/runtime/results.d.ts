@@ -186,8 +186,8 @@ export interface HotKey {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -521,8 +521,8 @@ export interface ShownKey {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -831,8 +831,8 @@ export interface SplitKey {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -935,8 +935,8 @@ export interface Mismatch {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -1207,8 +1207,8 @@ export interface DifferentKey {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -1362,8 +1362,8 @@ export interface MovedKey {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -1502,8 +1502,8 @@ export interface PossibleKey {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**
@@ -1750,8 +1750,8 @@ export interface Explanation {
    */
   readonly key?: string | null;
   /**
-   * The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if keys
-   * are redacted.
+   * 12 hexadecimal digits that stand for the key within one run; null for a null key. Present only
+   * if keys are redacted.
    */
   readonly keyDigest?: string | null;
   /**

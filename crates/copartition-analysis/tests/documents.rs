@@ -365,6 +365,8 @@ fn every_document_has_the_schema_version() -> TestResult {
 
 #[test]
 fn a_key_serializes_as_text_and_hex_or_as_a_digest_if_redacted() -> TestResult {
+    let digest = copartition_analysis::redacted_digest(b"user-3");
+    let redacted = format!(r#"{{"key_digest":"{digest}"}}"#);
     let cases = [
         (
             Some(&b"user-3"[..]),
@@ -374,7 +376,7 @@ fn a_key_serializes_as_text_and_hex_or_as_a_digest_if_redacted() -> TestResult {
         (Some(b""), KeyDisplay::default(), r#"{"key":"","key_hex":""}"#),
         (Some(b"\xff"), KeyDisplay::default(), r#"{"key":null,"key_hex":"ff"}"#),
         (None, KeyDisplay::default(), r#"{"key":null,"key_hex":null}"#),
-        (Some(b"user-3"), REDACTED, r#"{"key_digest":"92303aa08483"}"#),
+        (Some(b"user-3"), REDACTED, redacted.as_str()),
         (None, REDACTED, r#"{"key_digest":null}"#),
     ];
     for (key, key_display, json) in cases {

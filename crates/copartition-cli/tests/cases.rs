@@ -92,9 +92,33 @@ fn run_case(file: &Path, directory: &Path) -> Result<(), Failed> {
         }
     }
 
-    let actual = format!("{header}\n{}", transcript::format(&output));
+    let mut printed = transcript::format(&output);
+    if script.contains("--redact") {
+        let second_directory = directory.with_extension("again");
+        fs::create_dir_all(&second_directory)?;
+        let second_output = transcript::run_bash(script, &second_directory);
+        printed = number_digests(&printed, &transcript::format(&second_output));
+    }
+
+    let actual = format!("{header}\n{printed}");
     let assert = Assert::new().action_env("SNAPSHOTS").palette(Palette::plain());
     Ok(assert.try_eq(Some(&"actual"), actual.into(), Data::read_from(file, None).raw())?)
+}
+
+/// Replaces the salted digests of `--redact` with `[digest 001]`, `[digest 002]` and so on.
+///
+/// A digest is a word of 12 hexadecimal digits that a second run does not print. So a key in
+/// hexadecimal, or a digest without a salt, stays in the snapshot.
+fn number_digests(first_run: &str, second_run: &str) -> String {
+    let mut text = first_run.to_string();
+    let mut count = 0;
+    for word in first_run.split(|c: char| !c.is_ascii_hexdigit()) {
+        if word.len() == 12 && !second_run.contains(word) && text.contains(word) {
+            count += 1;
+            text = text.replace(word, &format!("[digest {count:03}]"));
+        }
+    }
+    text
 }
 
 /// Returns the `copartition` commands under "next" in a report, which are indented by six spaces.

@@ -398,8 +398,8 @@ class HotKey(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -963,8 +963,8 @@ class ShownKey(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -1449,8 +1449,8 @@ class SplitKey(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -1622,8 +1622,8 @@ class Mismatch(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -2100,8 +2100,8 @@ class DifferentKey(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -2385,8 +2385,8 @@ class MovedKey(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -2625,8 +2625,8 @@ class PossibleKey(Result):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 
@@ -3067,8 +3067,8 @@ class Explanation(Answer):
 
     @property
     def key_digest(self) -> str | None:
-        """The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only
-        if keys are redacted.
+        """12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+        only if keys are redacted.
         """
         return self._given.get("key_digest")
 

@@ -4,6 +4,8 @@
 //! with a digest. Results use it to print the records' keys.
 
 use std::fmt::Write as _;
+use std::hash::{BuildHasher, RandomState};
+use std::sync::LazyLock;
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::candidates;
@@ -157,7 +159,8 @@ impl KeyDisplay {
     /// assert_eq!(key_display.format_key(None), "(null key)");
     ///
     /// let redacted = KeyDisplay { redact: true, ..key_display };
-    /// assert_eq!(redacted.format_key(Some(b"user-3")), "92303aa08483");
+    /// let digest = copartition_analysis::redacted_digest(b"user-3");
+    /// assert_eq!(redacted.format_key(Some(b"user-3")), digest);
     /// ```
     pub fn format_key(&self, key: Option<&[u8]>) -> String {
         match key {
@@ -203,15 +206,24 @@ pub fn key_hex(key: &[u8]) -> String {
     hex
 }
 
-/// Returns the digest that replaces a redacted key: the first 12 hexadecimal digits of its SHA-256.
+/// Returns the digest that replaces a redacted key: 12 hexadecimal digits of a salted SHA-256.
 ///
-/// It hides a key from readers, but not from someone who can guess it: a guess can be checked.
+/// The salt is random for each process and is never shown, so a guessed key cannot be checked.
 ///
 /// ```
-/// assert_eq!(copartition_analysis::redacted_digest(b"user-3"), "92303aa08483");
+/// use copartition_analysis::redacted_digest;
+///
+/// assert_eq!(redacted_digest(b"user-3"), redacted_digest(b"user-3"));
+/// assert_ne!(redacted_digest(b"user-3"), redacted_digest(b"user-4"));
 /// ```
 pub fn redacted_digest(key: &[u8]) -> String {
-    key_hex(&Sha256::digest(key)).chars().take(REDACTED_DIGEST_DIGITS).collect()
+    // The standard library seeds `RandomState` from the operating system's secure generator.
+    static SALT: LazyLock<[[u8; 8]; 2]> = LazyLock::new(|| {
+        let state = RandomState::new();
+        [0_u8, 1].map(|index| state.hash_one(index).to_le_bytes())
+    });
+    let digest = Sha256::new().chain_update(SALT.as_flattened()).chain_update(key).finalize();
+    key_hex(&digest).chars().take(REDACTED_DIGEST_DIGITS).collect()
 }
 
 fn format_prefixed_hex(key: &[u8]) -> String {

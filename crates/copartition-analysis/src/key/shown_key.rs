@@ -29,8 +29,8 @@ struct KeyFields {
     /// The key's bytes in lower-case hexadecimal; null for a null key. Absent if keys are redacted.
     #[serde(skip_serializing_if = "Option::is_none")]
     key_hex: Option<Option<String>>,
-    /// The first 12 hexadecimal digits of the key's SHA-256; null for a null key. Present only if
-    /// keys are redacted.
+    /// 12 hexadecimal digits that stand for the key within one run; null for a null key. Present
+    /// only if keys are redacted.
     #[serde(skip_serializing_if = "Option::is_none")]
     key_digest: Option<Option<String>>,
     /// The key's value as JSON text. Present only if the CLI knows the key's schema.
