@@ -40,7 +40,7 @@ def main() -> None:
     copy = ["-m", "copartition.copy", SERVERS]
     commands = {
         "bare loop": [__file__],
-        "copy": copy,
+        "copy": [*copy, "-P", "java"],
     }
     measured = defaultdict(list)
     for _ in range(ROUNDS):

@@ -174,8 +174,14 @@ class Lab:
                     records.append(it)
             return records
 
-    def run(self, *arguments, status=0):
-        """Returns what the command prints."""
+    def run(self, *arguments, status=0, is_verbatim=False):
+        """Returns what the command prints.
+
+        Most tests put their keys on arbitrary partitions, so a copy to a topic without records gets
+        `-P java` unless it names a partitioner. `is_verbatim` turns that off.
+        """
+        if not is_verbatim and self._needs_partitioner(arguments):
+            arguments = (*arguments, "-P", "java")
         printed = io.StringIO()
         with contextlib.redirect_stdout(printed), contextlib.redirect_stderr(printed):
             returned = main([self.bootstrap, *arguments])
@@ -188,6 +194,12 @@ class Lab:
         printed = self.run(old, new, *arguments, status=2)
         assert self.ends(new) == before
         return printed
+
+    def _needs_partitioner(self, arguments):
+        if any(word.startswith(("-P", "--partitioner", "--check")) for word in arguments):
+            return False
+        new = arguments[1]
+        return new in self.partitions and self.starts(new) == self.ends(new)
 
     def _offsets(self, name, which):
         partitions = self._starts(name)

@@ -309,6 +309,33 @@ def on_java(records, partitions):
     return [it._replace(partition=java(it.key, partitions)) for it in records]
 
 
+def test_only_a_first_run_needs_a_partitioner(lab, topics):
+    old, new = topics
+    assert "use -P java" in lab.run(old, new, status=2, is_verbatim=True)
+    assert not any(lab.ends(new))
+
+    # A run has stored its partitioner, but no record.
+    set_first_metadata(lab, old, new, [0, 0], [0, 0], "java")
+    assert "copied 30 records" in lab.run(old, new, is_verbatim=True)
+
+
+@pytest.mark.parametrize("records", [[], [Record(None, b"v", 1)], on_java(numbered(0, 30), 2)])
+def test_a_first_run_needs_no_partitioner_if_no_key_contradicts_java(lab, records):
+    old, new = lab.topic(2, records), lab.topic(3)
+    lab.run(old, new, is_verbatim=True)
+    assert len(lab.read(new)) == len(records)
+
+
+def test_a_new_topic_that_compacts_earlier_is_refused(lab):
+    lag = "min.compaction.lag.ms"
+    old = lab.topic(2, numbered(0, 30), COMPACT | {lag: "1000"})
+    earlier = lab.topic(3, config=COMPACT | {lag: "999"})
+    assert f"with {lag}=999" in lab.refusal(old, earlier)
+    lab.run(old, earlier, "--allow=retention")
+    lab.run(old, lab.topic(3, config=COMPACT | {lag: "1000"}))
+    lab.run(old, lab.topic(3, config={"retention.ms": "-1"}))
+
+
 def test_a_copy_with_the_first_metadata_is_continued_in_both_directions(lab, topics):
     old, new = topics
     # That release stored this when it was interrupted after 10 records.
@@ -441,4 +468,4 @@ def test_aborted_records_in_the_new_topic_are_named(lab, topics):
     old, new = topics
     lab.send(new, FOREIGN, transaction=new).abort_transaction(120)
     wait_until(lambda: sum(lab.ends(new)) == 2)
-    assert "read_committed" in lab.run(old, new)
+    assert "read_committed" in lab.run(old, new, "-P", "java")

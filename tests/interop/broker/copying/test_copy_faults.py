@@ -114,7 +114,8 @@ def test_compaction_does_not_disturb_a_copy_but_an_expired_tombstone_stops_it(la
     with after_first_transaction(lambda: signal.raise_signal(signal.SIGINT)):
         lab.run(old, new, "--transaction-records", "5", status=130)
     clean(lab, old, lambda keys: len(keys[b"key-0"]) == 1)
-    lab.configure(old, "min.compaction.lag.ms", 10**15)
+    for name in (old, new):
+        lab.configure(name, "min.compaction.lag.ms", 10**15)
     lab.run(old, new)
     found = by_key(lab.read(new))
     assert all(found[key][-1:] == last for key, last in by_key(numbered(20, 30)).items())
@@ -192,7 +193,7 @@ def test_a_value_whose_tombstone_expires_during_the_read_is_left_out(lab, monkey
 
 
 def test_a_first_copy_beside_a_busy_cleaner_keeps_the_tombstones_that_it_read(lab, monkeypatch):
-    old, new = lab.topic(2, config=CLEANED_LATER), lab.topic(3, config=COMPACT)
+    old, new = lab.topic(2, config=CLEANED_LATER), lab.topic(3, config=CLEANED_LATER)
     # The commit marker leaves an offset without a record, as an earlier cleaning would.
     lab.send(old, [Record(b"busy", b"1")], transaction=old).commit_transaction()
     lab.send(old, MISSED_DELETE)
@@ -240,6 +241,7 @@ def test_a_copied_delete_outlasts_its_tombstone_only_in_the_new_topic(lab, expir
     assert "has expired): 1\n  deleted" in lab.run(old, new, "--check")
     assert live_values(lab, new) == {b"later": b"1"}
 
+    lab.configure(old, "min.compaction.lag.ms", 10**15)
     lab.send(new, [Record(b"newest", b"2")])
     lab.run(new, old, "-P", "java", "--allow", "placement")
     assert "has expired): 1\n  deleted" in lab.run(old, new, "--check")
@@ -292,6 +294,7 @@ def test_nothing_is_lost_doubled_or_reordered_by_kills_and_a_restart(lab, own_br
 
     step = RECORDS // (KILLS + 2)
     command = [sys.executable, "-m", "copartition.copy", lab.bootstrap, old, new, "--timeout=300"]
+    command += ["-P", "java"]
     for kill in range(KILLS):
         goal = sum(lab.ends(new)) + draw.randint(step // 4, step // 2)
         copier = subprocess.Popen(

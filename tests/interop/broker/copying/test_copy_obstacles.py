@@ -96,6 +96,7 @@ class User:
 
     def __init__(self, lab, port):
         self.admin, self.bootstrap = lab.admin, f"127.0.0.1:{port}"
+        self._needs_partitioner = lab._needs_partitioner
 
     def run(self, old, new, *arguments, status=0):
         return Lab.run(self, old, new, *LOGIN, *arguments, status=status)
@@ -181,7 +182,7 @@ def throttled(lab):
     subprocess.run([*tool, "--bootstrap-server", lab.bootstrap, *quota.split()], check=True)
     records, timeout = (noise(6000), 90) if IS_FULL else (noise(2000), 30)
     old, new = lab.topic(1, records), lab.topic(5)
-    command = [sys.executable, "-m", "copartition.copy", lab.bootstrap, old, new]
+    command = [sys.executable, "-m", "copartition.copy", lab.bootstrap, old, new, "-Pjava"]
     with subprocess.Popen([*command, "-Xclient.id=slow", f"--timeout={timeout}"]) as copier:
         yield copier, new, records
         copier.kill()
@@ -279,7 +280,7 @@ def test_errors_that_would_repeat_do_not_say_to_run_again(lab, user, topics):
 )
 def test_a_closed_terminal_leaves_no_aborted_records(lab, topics, handler, status, left):
     window, terminal = os.openpty()
-    arguments = [handler, lab.bootstrap, *topics, "--transaction-records=10"]
+    arguments = [handler, lab.bootstrap, *topics, "-Pjava", "--transaction-records=10"]
     command = [sys.executable, "-c", ON_TERMINAL, *arguments]
     with subprocess.Popen(command, stderr=terminal, start_new_session=True) as copier:
         os.close(terminal)
@@ -331,6 +332,7 @@ def test_a_record_that_takes_too_long_under_the_quota_needs_a_higher_timeout(lab
 def test_ctrl_c_inside_the_logger_stops_the_copy_and_the_next_run_finishes_it(lab, line, logger):
     old, new = lab.topic(2, numbered(0, 20)), lab.topic(3)
     command = [sys.executable, "-c", INTERRUPT_LOGGER, line, logger, lab.bootstrap, old, new]
+    command += ["-P", "java"]
     copier = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False)
     assert copier.returncode == 130, copier.stderr
     assert "copied 20 records" in lab.run(old, new, "-P", "java")

@@ -69,10 +69,12 @@ def test_a_topic_that_grew_passes_with_its_old_count(new_topic, belongs):
     assert follow(verified, "verify").startswith("PASS")
 
 
-def copy(old, new, options=""):
+def copy(old, new, options="", exits=0):
     command = [sys.executable, "-m", "copartition.copy", old.bootstrap_servers, old.name, new.name]
     shell = ["sh", "-c", f"{shlex.join(command)} {options}"]
-    return subprocess.run(shell, capture_output=True, text=True, check=True)
+    done = subprocess.run(shell, capture_output=True, text=True, check=False)
+    assert done.returncode == exits, done.stderr
+    return done
 
 
 @pytest.mark.parametrize("command", ["identify", "verify"])
@@ -84,18 +86,23 @@ def test_the_steps_change_the_producer_without_the_cut(topic, new_topic, belongs
     assert f"copartition.partitioner={NAME}" in staged.run(*shlex.split(line), exits=1).stdout
     [options] = set(re.findall("copartition.copy .* NEW (-P .*)", report))
     new = new_topic(12)
-    assert "warning" not in copy(topic, new, options).stderr
+    copy(topic, new, options)
     copied = sorted((it.key, it.partition) for it in new.read())
     assert copied == sorted((key, belongs[12][key]) for key in KEYS + keys)
 
 
-def test_a_first_copy_warns_if_java_is_not_the_topics_partitioner(topic, new_topic):
-    new = new_topic(12)
+def test_a_first_copy_needs_a_partitioner_if_java_is_not_the_topics(topic, new_topic):
+    new, on_java = new_topic(12), new_topic(12)
+    own = f"-P {shlex.quote(NAME)}"
     for options in ("--dry-run", ""):
-        assert f"use -P {shlex.quote(NAME)}" in copy(topic, new, options).stderr
-    assert "warning" not in copy(topic, new).stderr
-    assert "warning" not in copy(topic, new_topic(12), "-P java").stderr
-    assert "warning" not in copy(new, new_topic(18)).stderr
+        message = copy(topic, new, options, exits=2).stderr
+        assert f"use {own}" in message and "use -P java" in message
+    assert not new.read()
+
+    copy(topic, new, own)
+    copy(topic, new)
+    copy(topic, on_java, "-P java")
+    copy(on_java, new_topic(18))
 
 
 def test_the_copy_moves_the_keys_that_plan_names(topic, new_topic, belongs):

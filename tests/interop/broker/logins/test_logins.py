@@ -58,7 +58,7 @@ def copy_and_verify(secured, old, file, exits):
     servers = re.findall("bootstrap.servers=(.*)", (secured.folder / file).read_text())[-1]
     new, printed = secured.lab.topic(3), []
     for command in (
-        [sys.executable, "-m", "copartition.copy", servers, old, new],
+        [sys.executable, "-m", "copartition.copy", servers, old, new, "-P", "java"],
         [CLI, "verify", "-t", new, "-P", "java", "--timeout", "60"],
     ):
         done = subprocess.run(

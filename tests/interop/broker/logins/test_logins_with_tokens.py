@@ -82,7 +82,7 @@ def test_tokens_that_expire_during_a_copy_and_during_watch_are_renewed(secured, 
     started = time.monotonic()
     with watching(secured.broker, "-b", at, "-t", new, "-P", "java", *tokens.flags) as watch:
         with after_first_transaction(tokens.wait_until_expired):
-            assert main([at, old, new, "--transaction-records", "20", *tokens.flags]) == 0
+            assert main([at, old, new, "-Pjava", "--transaction-records", "20", *tokens.flags]) == 0
         watch.wait_for_records(40)
     assert by_key(lab.read(new)) == by_key(numbered(0, 40))
     # All clients of a process share a token, so each process runs the program every few seconds.
@@ -102,7 +102,7 @@ def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
 
     with watching(secured.broker, "-b", at, "-t", new, "-P", "java", *tokens.flags) as watch:
         with after_first_transaction(go_down):
-            assert main([at, old, new, "--transaction-records", "20", *tokens.flags]) == 2
+            assert main([at, old, new, "-Pjava", "--transaction-records", "20", *tokens.flags]) == 2
         assert "failed (exit status: 7)" in capsys.readouterr().err
         assert any("failed (exit status: 7)" in line for line in watch.process.stderr)
         (tmp_path / "down").unlink()
@@ -115,7 +115,7 @@ def test_a_program_that_starts_to_fail_is_named_and_the_work_continues_later(
 def test_a_principal_that_changes_is_explained_and_a_fixed_one_finishes_the_copy(secured, tmp_path):
     lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
     old, new = lab.topic(2, numbered(0, 10_000)), lab.topic(3)
-    copy = [*COPY, at, old, new, *tokens.flags]
+    copy = [*COPY, at, old, new, "-Pjava", *tokens.flags]
     (tmp_path / "unnamed").touch()
     # An idle client just connects again, so the copy must be busy when the broker refuses it.
     printed = run(secured, [*copy, "--transaction-records=1"], 2)
@@ -130,7 +130,7 @@ def test_the_error_for_an_msk_file_leads_through_the_manual_to_a_repaired_topic(
     old, new = lab.topic(2, numbered(0, 20)), lab.topic(3)
     (folder / "msk").write_text(SASL_SSL + TRUST + MSK)
     verify = [CLI, "verify", "-b", at, "-t", old, "-P", "java", "-F", "msk", "--timeout", "60"]
-    for command in (verify, [*COPY, at, old, new, "-F", "msk"]):
+    for command in (verify, [*COPY, at, old, new, "-Pjava", "-F", "msk"]):
         heading, page = re.search(r'under "(.*)" in (\S+)', run(secured, command, 2)).groups()
     section = (TARGET.parent / page).read_text().split(f"# {heading}\n")[1]
     (folder / "msk_token.py").write_text(re.search("```text\n(.*?)```", section, re.DOTALL)[1])
@@ -234,7 +234,7 @@ def test_a_program_that_hangs_ends_with_the_process_that_started_it(
 def test_ctrl_c_ends_a_copy_whose_token_has_expired_while_its_program_hangs(secured, tmp_path):
     lab, tokens, at = secured.lab, ShortTokens(tmp_path), secured.address("SASL_PLAINTEXT")
     old, new = lab.topic(2, numbered(0, 10_000)), lab.topic(3)
-    copy = [*COPY, at, old, new, *tokens.flags]
+    copy = [*COPY, at, old, new, "-Pjava", *tokens.flags]
     slowly = [*copy, "--timeout=280", "--transaction-records=1"]
     with subprocess.Popen(slowly, env=ENVIRONMENT) as process:
         try:

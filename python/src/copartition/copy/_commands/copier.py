@@ -28,7 +28,6 @@ from copartition.copy._resume.hints import (
     require_no_undeleted,
     restart_hint,
 )
-from copartition.copy._resume.placement import warn_if_default_mismatches
 from copartition.copy._resume.resume import resume
 from copartition.copy._shared.console import CopyError, ProgressMeter, format_count, print_note
 from copartition.copy._shared.options import Options
@@ -124,9 +123,6 @@ class _Copier:
         self._stamp = self._progress.stamp
 
         print_hashed_input(Partitioner(str(self._stamp.partitioner), 1))
-        is_default = options.partitioner is None and self._stamp.partitioner == "java"
-        if is_default and (options.dry_run or self._progress.offsets == self._old.starts):
-            warn_if_default_mismatches(cluster, self._old, "java")
 
     def run(self, copied: int) -> None:
         """Copies up to the old topic's ends as of the start of the run, and prints the result.

@@ -1,7 +1,8 @@
 """Checks the copy's partitioner against the keys that the two topics already have.
 
 If the new topic has keys on other partitions than the partitioner gives them, the copy would split
-those keys, so the copier refuses. A mismatch with the old topic only causes a warning.
+those keys, so the copier refuses. A first run without -P also refuses if Java does not explain
+the old topic.
 
 A stamp is stored with the copy's progress, and has the partitioner and the partition counts of a
 run. A key is split if it has records on several partitions.
@@ -71,8 +72,8 @@ def require_same_placement(
         raise CopyError(f"{problem}. {restart_hint(old, new)}")
 
 
-def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
-    """Warns if the default partitioner `name` does not explain where the old topic's keys are."""
+def require_java_placement(cluster: Cluster, old: Topic) -> None:
+    """Raises if Java's partitioner, the default, does not explain the old topic's partitions."""
     # A busy new producer can hide the topic's usual partitioner in the newest records, so the
     # oldest records are sampled too.
     oldest_ends = list(map(min, old.ends, [start + _SAMPLE_RECORDS for start in old.starts]))
@@ -81,7 +82,7 @@ def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
     if oldest != old:
         records += _sample_newest_keys(cluster, oldest)
     sample = [record for record in records if record[KEY]]
-    misplaced = _find_misplaced_keys(sample, name, old)
+    misplaced = _find_misplaced_keys(sample, "java", old)
     if not misplaced:
         return
 
@@ -89,13 +90,12 @@ def warn_if_default_mismatches(cluster: Cluster, old: Topic, name: str) -> None:
     # A build without the topic analysis lacks `place_records`, and cannot run `identify`.
     if hasattr(_native, "place_records"):
         identified = _identify_partitioner(sample, old)
-        if identified not in (name, None):
+        if identified not in ("java", None):
             hint = f"To keep its own partitioner, use -P {quote(str(identified))}"
     key_count = len({record[KEY] for record in sample})
-    print_note(
-        f"warning: without -P, the copy uses the partitioner {name}, but {len(misplaced):,} of "
-        f"{key_count:,} sampled keys of {old.name} do not match it. That can scatter "
-        f"keys that are together on purpose. {hint}"
+    raise CopyError(
+        f"{len(misplaced):,} of {key_count:,} sampled keys of {old.name} do not match java, so the "
+        f"first run needs -P. To move them to where Java puts them, use -P java. {hint}"
     )
 
 

@@ -16,7 +16,7 @@ from copartition.copy._kafka import reader
 from copartition.copy._kafka.cluster import Cluster
 from copartition.copy._resume.audit import audit_progress
 from copartition.copy._resume.correction import correct_start
-from copartition.copy._resume.placement import require_same_placement
+from copartition.copy._resume.placement import require_java_placement, require_same_placement
 from copartition.copy._resume.start import (
     ClusterState,
     decide_start,
@@ -39,6 +39,8 @@ def resume(cluster: Cluster, old: Topic, new: Topic, options: Options) -> tuple[
     progress, reverse = start.progress, start.reverse
     if not start.is_first_run:
         require_same_placement(cluster, old, new, progress.stamp, start.stamp, options)
+    elif not options.partitioner and not _has_stored_partitioner(state.progress):
+        require_java_placement(cluster, old)
     # An audit reads both topics in full, so it runs only if the stored progress leaves a doubt.
     if reverse is None or not progress.is_exact or start.may_have_lost:
         with closing(ExternalSorter(options.temp_dir)) as marks:
@@ -78,6 +80,11 @@ def load_progress(cluster: Cluster, old: Topic, new: Topic) -> Progress | None:
     if stamp and (stamp.old_id, stamp.new_id) != (old.id, new.id):
         return None
     return progress
+
+
+def _has_stored_partitioner(progress: Progress | None) -> bool:
+    """Returns whether an earlier run has stored the name of its partitioner."""
+    return bool(progress and progress.stamp and progress.stamp.partitioner)
 
 
 def _read_state(cluster: Cluster, old: Topic, new: Topic) -> ClusterState:

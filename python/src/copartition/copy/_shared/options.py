@@ -89,7 +89,12 @@ def parse_options(arguments: list[str]) -> Options:
     add("bootstrap", metavar="BOOTSTRAP", help="the brokers, as HOST:PORT,...")
     add("old", metavar="OLD", type=_parse_topic_name, help="the topic to read")
     add("new", metavar="NEW", type=_parse_topic_name, help="the topic to write; it must exist")
-    add("-P", "--partitioner", metavar="NAME", help="default: that of the last run, or java")
+    add(
+        "-P",
+        "--partitioner",
+        metavar="NAME",
+        help="default: that of the last run, or java if it fits OLD",
+    )
     add_list("-F", "--config", dest="config", metavar="FILE", text="the login, for Java or kcat")
     add_list("-X", dest="properties", metavar="NAME=VALUE", text="one property")
     add(

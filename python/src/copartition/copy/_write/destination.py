@@ -180,6 +180,9 @@ class Destination:
         adds_expiry = keeps_forever and new.retention("ms") < math.inf
         if adds_compaction or adds_expiry:
             self._refuse_retention("cleanup.policy")
+        lag = "min.compaction.lag.ms"
+        if new.is_compacted and int(new.config.get(lag, 0)) < int(old.config.get(lag, 0)):
+            self._refuse_retention(lag)
         if new.retention("bytes") * new.partitions < old.retention("bytes") * old.partitions:
             self._refuse_retention("retention.bytes")
 
