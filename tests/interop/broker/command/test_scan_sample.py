@@ -106,6 +106,18 @@ def test_producers_that_disagree_in_a_sample_need_a_full_read(shop, new_topic):
     run(*both, "--sample", 4000)
 
 
+def test_one_topic_that_was_not_read_is_named_and_can_be_excluded(shop, new_topic):
+    scan_all = ["scan", "-b", shop.servers, "--timeout", 60, "-t", "misspelled"]
+    for _ in range(2):
+        healthy = new_topic(6).name
+        shop.send(healthy, KEYS)
+        scan_all += ["-t", healthy]
+    told = " ".join(run(*scan_all, exits=3).stdout.split())
+    assert "1 of 3 topics could not be read (misspelled)" in told
+    assert "--exclude NAME" in told
+    run(*scan_all, "--exclude", "misspelled")
+
+
 def test_a_topic_with_a_metadata_error_is_listed_as_unread():
     with mock_cluster({"fine": 0, "broken": KafkaError.LEADER_NOT_AVAILABLE}) as servers:
         scanned = answer("scan", "-b", servers, "--timeout", 60, exits=3)
