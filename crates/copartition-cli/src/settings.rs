@@ -31,8 +31,9 @@ pub(crate) fn run(args: &SettingsArgs, output: &mut Output) -> CliResult {
     if args.report.format() == OutputFormat::Table {
         print_resolved_name(&args.like, &resolve(&args.like)?);
     } else {
-        // Only the table shows the warnings about versions itself.
-        for note in result.version_note.iter().chain(&result.like_version_note) {
+        // Only the table shows the warnings itself.
+        let warning = result.ignored_keys_warning();
+        for note in warning.iter().chain(&result.version_note).chain(&result.like_version_note) {
             print_note(note);
         }
     }

@@ -4,8 +4,8 @@
 //! report. A *policy* is what a partitioner does with null or empty keys.
 
 use copartition::{
-    Client, Error, HashedInput, MatchingSetting, Partitioner, Snippet, drop_in, drop_in_snippets,
-    hook, resolve, resolve_client,
+    Client, Error, HashedInput, Keyed, MatchingSetting, Partitioner, Snippet, client_rows, drop_in,
+    drop_in_snippets, hook, resolve, resolve_client,
 };
 use serde::Serialize;
 
@@ -79,6 +79,9 @@ pub struct Settings {
     /// The code for an API of the client that `snippets` does not cover.
     #[serde(skip)]
     recipe: Option<&'static Recipe>,
+    /// If the partitioner to match ignores keys, the partitioners of its client that use them.
+    #[serde(skip)]
+    keyed_alternatives: Vec<&'static str>,
 }
 
 /// How the partitioner to match places an empty or null key, and how the configured client does.
@@ -123,6 +126,7 @@ pub struct PolicyDifference {
 pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Error> {
     let matching = MatchingSetting::find(client, like)?;
     let current = resolve_client(client)?.client.filter(|row| !row.default);
+    let target_client = resolve(like)?.client;
     let MatchingSetting { client, version, like, row, possible, since, .. } = matching;
     let configured = matching.partitioner();
     Ok(Settings {
@@ -155,7 +159,27 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
             .is_some_and(|(current, advised)| current.partitioner == advised.partitioner),
         snippets: drop_in_snippets(client, like),
         recipe: Recipe::find(client, like),
+        keyed_alternatives: match target_client {
+            Some(row) if ignores_keys(like) => list_keyed_partitioners(row.name)?,
+            _ => Vec::new(),
+        },
     })
+}
+
+fn ignores_keys(partitioner: &Partitioner) -> bool {
+    matches!(partitioner.keyed(), Keyed::Ignored(_) | Keyed::Partition0)
+}
+
+/// Returns the names of the partitioners that hash the key in a client's current version.
+fn list_keyed_partitioners(client: &str) -> Result<Vec<&'static str>, Error> {
+    let mut names = Vec::new();
+    for row in client_rows(client)? {
+        let has_rule = row.partitioner().and_then(Partitioner::rule).is_some();
+        if has_rule && row.is_current() && !names.contains(&row.partitioner) {
+            names.push(row.partitioner);
+        }
+    }
+    Ok(names)
 }
 
 /// Formats a first version as ` (1.50.0 and later)`, and `None` as an empty string.
@@ -204,6 +228,32 @@ impl PolicyDifference {
 }
 
 impl Settings {
+    /// Returns a sentence that says that the partitioner to match ignores keys, if it does.
+    pub fn ignored_keys_warning(&self) -> Option<String> {
+        let target = Partitioner::find(self.target).filter(|target| ignores_keys(target))?;
+        let mut warning = format!("{} ignores keys", self.target);
+        if matches!(target.keyed(), Keyed::Partition0) {
+            warning += " and sends every record to partition 0";
+        }
+        if !self.keyed_alternatives.is_empty() {
+            let names = self.keyed_alternatives.join(" or ");
+            warning += &format!(". If that producer partitions by key, use --like {names}");
+        }
+        Some(warning)
+    }
+
+    /// Creates the report. If the partitioner to match ignores keys, that becomes the headline,
+    /// because the user has probably named a client and meant another of its settings.
+    fn start_report(&self, title: String, outcome: String, severity: Severity) -> Report {
+        let Some(warning) = self.ignored_keys_warning() else {
+            return Report::new(title, outcome, severity);
+        };
+        let severity = if severity == Severity::Ok { Severity::Notice } else { severity };
+        let mut report = Report::new(title, warning, severity);
+        report.add_facts([("result", outcome)]);
+        report
+    }
+
     /// Returns the client's name with its version and current setting, as `client@version:setting`.
     fn client_name(&self) -> String {
         let version = self.version.as_ref().map(|version| format!("@{version}"));
@@ -260,7 +310,7 @@ impl Settings {
     fn report_without_setting(&self, title: String) -> Report {
         let (name, target) = (self.client_name(), self.target);
         let headline = format!("no setting makes {name} match {target}");
-        let mut report = Report::new(title, headline, Severity::Failure);
+        let mut report = self.start_report(title, headline, Severity::Failure);
         if let Some(hook) = self.hook {
             report.add_paragraph(format!("To choose the partition in code, use {hook}."));
         }
@@ -290,7 +340,10 @@ impl Settings {
             find_matching_settings(other, &current)
                 .is_ok_and(|reverse| reverse.possible || reverse.has_code())
         };
+        // That client must not be told to stop partitioning by key.
+        let uses_keys = resolve(&current).is_ok_and(|resolved| resolved.partitioner.rule().is_some());
         if !self.has_code()
+            && uses_keys
             && let Some(target_row) = resolve(target).ok().and_then(|resolved| resolved.client)
             && can_match_this_client(target_row.name)
         {
@@ -306,7 +359,7 @@ impl Settings {
         let (name, target) = (self.current_partitioner_name(), self.target);
         let is_in_use = self.is_set_already || (row.default && self.current_setting.is_none());
         let (headline, severity) = self.headline_with_setting(is_in_use);
-        let mut report = Report::new(title, headline, severity);
+        let mut report = self.start_report(title, headline, severity);
 
         if !is_in_use || !self.possible {
             add_setting(&mut report, row);
