@@ -145,6 +145,12 @@ impl PossibleKey {
         self.is_current_key() && self.time_dependence.is_none()
     }
 
+    /// Returns whether this is the field that the user named as the entity. Unique values are then
+    /// no flaw, because no other records need to stay in order.
+    fn is_named_entity(&self, choice: &KeyChoice) -> bool {
+        !choice.entity_assumed && self.fields.iter().eq(&choice.entity)
+    }
+
     fn has_skew_of_at_least(&self, min_skew: f64) -> bool {
         self.skew.is_some_and(|skew| skew >= min_skew)
     }
@@ -190,7 +196,7 @@ impl PossibleKey {
         if self.time_dependence == Some(MadeFrom::Time) {
             return Some("a timestamp: records that belong together go to many partitions".into());
         }
-        if self.is_nearly_unique() && !self.may_be_table_key() {
+        if self.is_nearly_unique() && !self.may_be_table_key() && !self.is_named_entity(choice) {
             return Some("unique in nearly every record, so no order is preserved".into());
         }
         if self.amount_likelihood == AmountLikelihood::Certain {
@@ -224,7 +230,7 @@ impl PossibleKey {
     fn find_minor_flaw(&self, choice: &KeyChoice) -> Option<String> {
         let missing_fraction = self.missing_fraction(choice.records);
 
-        if self.is_nearly_unique() {
+        if self.is_nearly_unique() && !self.is_named_entity(choice) {
             return Some(
                 "the current key is unique in nearly every record, which suits only a table, such \
                  as customers"
