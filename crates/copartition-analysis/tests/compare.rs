@@ -242,26 +242,26 @@ fn the_same_ids_in_different_key_forms_are_reported() -> TestResult {
     let cases: [(SerializeInBothForms, &str); 6] = [
         (
             |i| (i.to_string().into(), long(i.into()).to_vec()),
-            "one has keys as text, other as 8-byte numbers",
+            "as text in one and as 8-byte numbers in other",
         ),
         (
             |i| (long(i.into()).to_vec(), i.to_string().into()),
-            "one has keys as 8-byte numbers, other as text",
+            "as 8-byte numbers in one and as text in other",
         ),
         (
             |i| (i.to_string().into(), json_string(&i.to_string()).into()),
-            "one has keys as text, other as text in quotes",
+            "as text in one and as text in quotes in other",
         ),
         (
             |i| {
                 let [one, other] = [1, 21].map(|id| schema_id_prefix(id, &[2, 107, i as u8, 9]));
                 (one, other)
             },
-            "one has keys with schema id 1, other with schema id 21",
+            "with schema id 1 in one and with schema id 21 in other",
         ),
         (
             |i| ((i as i32).to_be_bytes().to_vec(), long(i.into()).to_vec()),
-            "one has keys as 4-byte numbers, other as 8-byte numbers",
+            "as 4-byte numbers in one and as 8-byte numbers in other",
         ),
         (
             |i| {
@@ -269,7 +269,7 @@ fn the_same_ids_in_different_key_forms_are_reported() -> TestResult {
                 let bytes: [u8; 16] = bytes.try_into().unwrap_or_default();
                 (uuid(bytes).to_vec(), bytes.to_vec())
             },
-            "one has keys as text, other as 16-byte UUIDs",
+            "as text in one and as 16-byte UUIDs in other",
         ),
     ];
 
@@ -282,11 +282,9 @@ fn the_same_ids_in_different_key_forms_are_reported() -> TestResult {
         );
 
         let description = check_description(&comparison, Checked::KeyBytes);
-        assert!(
-            description.starts_with(&format!(
-                "{expected_forms}; 60 keys have the same value in both, and"
-            ))
-        );
+        assert!(description.starts_with(&format!(
+            "60 keys have the same value in both topics, but are written {expected_forms};"
+        )));
         // The last number counts the ids that share a partition by coincidence.
         assert!(
             extract_integers(&description).last().is_some_and(|count| *count < 30),

@@ -110,7 +110,7 @@ fn guids_that_are_valid_in_both_byte_orders_count_once_and_in_the_right_form() -
         both.compare(&both)?
             .checks
             .iter()
-            .any(|check| check.description.contains("; 1000 keys have"))
+            .any(|check| check.description.starts_with("1000 keys have"))
     );
 
     let found = both.split_keys()?.totals.ids_in_two_forms;

@@ -117,14 +117,15 @@ impl SameValues {
         (self.0.split_id_count == 0).then_some(self.0.id_count)
     }
 
-    /// Describes how each of the two named topics writes the values, and how many there are.
+    /// Describes how each of the two named topics writes the values, and how many there are. It
+    /// says nothing about a topic's other keys, which may have either form.
     pub(super) fn describe(&self, [one, other]: [&str; 2]) -> String {
         let DuplicateIds { id_count, split_id_count, is_estimate, .. } = self.0;
         let [one_form, other_form] = self.0.describe_forms();
         let about = if is_estimate { "about " } else { "" };
         format!(
-            "{one} has keys {one_form}, {other} {other_form}; {about}{id_count} keys have the same \
-             value in both, and {about}{} of these are on the same partition",
+            "{about}{id_count} keys have the same value in both topics, but are written {one_form} \
+             in {one} and {other_form} in {other}; {about}{} of these are on the same partition",
             id_count.saturating_sub(split_id_count)
         )
     }
