@@ -126,6 +126,7 @@ impl Inference {
         };
         let component = self.components.first();
         let clients = component.map(Part::describe_clients).unwrap_or_default();
+        let equivalents = self.equivalent_clients_suffix();
 
         match self.verdict {
             Verdict::NoKeys => "cannot tell: all keys are null or empty".into(),
@@ -134,7 +135,7 @@ impl Inference {
             }
             Verdict::TooFew => self.describe_too_few_keys(&clients),
             Verdict::One => {
-                format!("matches {clients}{} for {all_keys}", self.equivalent_clients_suffix())
+                format!("matches {clients}{equivalents} for {all_keys}")
             }
             Verdict::ByHand => format!("a custom partitioner explains {all_keys}"),
             Verdict::Several => match self.equivalent_defaults() {
@@ -145,7 +146,7 @@ impl Inference {
                     describe_rule(other)
                 ),
                 None if self.has_competing_formula() => {
-                    format!("matches {clients} or a custom partitioner for {all_keys}")
+                    format!("matches {clients}{equivalents} or a custom partitioner for {all_keys}")
                 }
                 None => format!(
                     "cannot tell yet: the {} keys match {clients} equally well",
@@ -254,13 +255,15 @@ impl Inference {
     }
 
     /// Names the clients of equivalent rules, if the rule that fits is not a client's default.
-    /// Beside a default rule, such clients are too unlikely to belong in the headline. Hand-written
-    /// ports are never named.
+    /// Beside a default rule, such clients are too unlikely to belong in the headline, unless it
+    /// offers a custom partitioner, which is less likely still. Hand-written ports are never named.
     fn equivalent_clients_suffix(&self) -> String {
         self.components
             .iter()
             .flat_map(|component| &component.candidates)
-            .filter(|candidate| candidate.usage() != Some(Usage::Default))
+            .filter(|candidate| {
+                candidate.usage() != Some(Usage::Default) || self.has_competing_formula()
+            })
             .flat_map(|candidate| &candidate.equivalent_rules)
             .filter(|equivalent| {
                 rule_usage(equivalent.rule).is_some_and(|usage| usage != Usage::Port)
