@@ -3,11 +3,12 @@
 //! Their lines would otherwise be read as keys. The errors name the format, and say how to
 //! convert it.
 
-use copartition_analysis::Error;
+use copartition_analysis::{Error, parse_unsigned};
 
 use super::key_list::{
     INPUT_LINES_HINT, MAX_LINE_BYTES, first_lines, is_binary, starts_vertical_row,
 };
+use super::sample::record_lines;
 use crate::formats::dump_tools::DUMP_HINT;
 use crate::formats::input_head::InputHead;
 use crate::formats::parser::excerpt;
@@ -101,7 +102,8 @@ pub(super) fn reject_documents(head: &InputHead, options: &ReadOptions) -> Resul
     Err(Error::at_line(&head.name, 1, error))
 }
 
-/// Identifies a text that is a single document: a JSON array, XML, HTML, YAML or a printed table.
+/// Identifies a text that is a single document: a JSON array, XML, HTML, YAML, a printed table or
+/// a topic's end offsets.
 fn find_document_format(head: &InputHead) -> Option<UnsupportedFormat> {
     let lines: Vec<_> = first_lines(head).map(<[u8]>::trim_ascii).collect();
     let first_line = lines.first().copied().unwrap_or(head.text());
@@ -119,10 +121,41 @@ fn find_document_format(head: &InputHead) -> Option<UnsupportedFormat> {
         ("YAML", EXPORT_HINT)
     } else if is_printed_table() {
         ("a printed table in this form", EXPORT_HINT)
+    } else if is_offset_list(head) {
+        (
+            "the output of kafka-get-offsets.sh",
+            "to count the records of each partition, run copartition spread -b BROKER -t TOPIC \
+             --counts-only",
+        )
     } else {
         return None;
     };
     Some(UnsupportedFormat { description, hint })
+}
+
+/// Returns whether the whole input is lines of `TOPIC:PARTITION:OFFSET` with one topic, and with
+/// each of the partitions 0 to n-1 once.
+///
+/// `orders:0:17` and `orders:1:20` are such a list. `shop:1:17` and `shop:2:20` are keys, and so is
+/// a single line.
+fn is_offset_list(head: &InputHead) -> bool {
+    if !head.is_entire_input {
+        return false;
+    }
+
+    let mut first_topic = None;
+    let mut partitions = Vec::new();
+    for line in record_lines(head) {
+        let fields: Vec<_> = line.split(|byte| *byte == b':').collect();
+        let &[topic, partition, offset] = fields.as_slice() else { return false };
+        let Some(partition) = parse_unsigned::<usize>(partition) else { return false };
+        if *first_topic.get_or_insert(topic) != topic || parse_unsigned::<u64>(offset).is_none() {
+            return false;
+        }
+        partitions.push(partition);
+    }
+    partitions.sort_unstable();
+    partitions.len() > 1 && partitions.iter().copied().eq(0..partitions.len())
 }
 
 /// Returns whether the lines form a single JSON array, as `["a","b"]` does.
