@@ -770,7 +770,7 @@ export interface PlanOptions extends KeyMemoryOptions {
 
 /**
  * Returns what moves when a topic's partition count or its producers' partitioner changes, with a
- * checklist.
+ * checklist. With `keys`, it has the fullest partition's share of the records before and after.
  *
  * @throws RangeError as {@link verify}
  * @throws TypeError `key_type`, `unknown_partitioner`

@@ -276,9 +276,9 @@ export interface Spread {
   /** A pattern in which partitions have records; null if there is none. */
   readonly pattern: LoadPattern | null;
   /**
-   * The share of offsets that are missing, from 0 to 1, if the topic looks compacted because nearly
-   * every key has only one record; null otherwise. The counts then describe the remaining records,
-   * not the records that were sent.
+   * The share of offsets that are missing, from 0 to 1, if the broker says that the topic is
+   * compacted, and nearly every key has only one record; null otherwise. The counts then describe
+   * the remaining records, not the records that were sent.
    */
   readonly survivors: number | null;
   /**
@@ -1415,6 +1415,18 @@ export interface Plan {
    * Absent if no input was read.
    */
   readonly flows?: Flow[] | null;
+  /**
+   * The fullest partition's share of the records with the new partitioner and partition count. It
+   * is null in the same cases as fullest_share_before.
+   */
+  readonly fullestShareAfter?: number | null;
+  /**
+   * The fullest partition's share of the records, from 0 to 1, if the old partitioner and partition
+   * count placed them all. Unassigned records are not counted. It is null if all are unassigned, if
+   * the partitioner does not explain the records, with `-o -N` or `--sample-keys`, if
+   * records_estimated is true, and for more partitions than `spread` counts.
+   */
+  readonly fullestShareBefore?: number | null;
   /**
    * The number of distinct keys, including the empty key. Like the other counts, it is absent if no
    * input was read.

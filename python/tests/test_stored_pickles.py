@@ -47,3 +47,4 @@ def test_results_open_with_every_field(stored: Any) -> None:
     assert (stored["verify"].wrong_records, stored["verify"].unassigned_records) == (1, 1)
     assert stored["split_keys"].split[0].key == "user-3"
     assert stored["plan"].null_key_records == 1
+    assert (stored["plan"].fullest_share_before, stored["plan"].fullest_share_after) == (None, None)

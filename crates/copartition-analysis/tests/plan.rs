@@ -11,7 +11,8 @@ use copartition::{PartitionCount, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
     Analysis, AnalysisResult, InputContext, KeyDisplay, MoveCounter, ObservedTopic, Partitioning,
-    Plan, PlanTotals, SimulatedAssigner, SpreadCounter, Status, TopicConfig, VerifyOptions,
+    Plan, PlanOptions, PlanTotals, SimulatedAssigner, SpreadCounter, Status, TopicConfig,
+    VerifyOptions,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
@@ -657,5 +658,65 @@ fn a_record_total_that_overflows_is_an_error_in_every_analysis() -> TestResult {
         let expected = "rows.csv:3: records must add up to less than 2^64".to_string();
         assert_eq!(result.map_err(|error| error.to_string()), Err(expected));
     }
+    Ok(())
+}
+
+/// Returns the fullest partition's share of the records before and after the change.
+fn fullest_shares(plan: &Plan) -> TestResult<[Option<f64>; 2]> {
+    let counts = plan.totals.counted.as_ref().ok_or("no input was read")?;
+    Ok([counts.fullest_share_before, counts.fullest_share_after])
+}
+
+#[test]
+fn the_fullest_share_equals_that_of_spread_with_any_key_memory() -> TestResult {
+    // The hot key comes late, so that a small key memory is already full by then.
+    let mut keys: String = (0..3000).map(|number| format!("user-{number}\n")).collect();
+    keys += &"guest\nguest\nNULL\n\n".repeat(400);
+    let options = ReadOptions { null_token: Some(b"NULL".to_vec()), ..ReadOptions::default() };
+    let open_keys =
+        || open(InputFormat::Lines, "keys", Box::new(std::io::Cursor::new(keys.clone())), &options);
+    let share_by_spread = |side: Partitioning| -> TestResult<Option<f64>> {
+        let Partitioning { resolved, partition_count } = side;
+        let mut counter =
+            SpreadCounter::new(&resolved, partition_count, SimulatedAssigner::Apart, 0)?;
+        counter.read_source(open_keys()?.as_mut())?;
+        let totals = counter.to_result(0, &KeyDisplay::default()).totals;
+        Ok((totals.placed_records > 0).then(|| totals.max as f64 / totals.placed_records as f64))
+    };
+
+    for (from, to) in [
+        (("java", 6), ("java", 12)),
+        (("librdkafka", 6), ("librdkafka:murmur2", 8)),
+        (("kafka-go", 6), ("java", 6)),
+        (("kafka-node", 6), ("java", 6)),
+    ] {
+        let (from, to) = (partitioning(from.0, from.1)?, partitioning(to.0, to.1)?);
+        let mut moved_records = Vec::new();
+        for (key_memory, is_sampled) in [(64 << 20, false), (16 << 10, true)] {
+            let mut counter = MoveCounter::with_memory_limit([from, to], key_memory);
+            counter.read_source(open_keys()?.as_mut())?;
+            let plan = make_plan(&counter);
+            assert_eq!(plan.needs_more_memory(), is_sampled);
+            assert_eq!(fullest_shares(&plan)?, [share_by_spread(from)?, share_by_spread(to)?]);
+            moved_records.extend(plan.totals.counted.map(|counts| counts.moved_records));
+        }
+        assert_eq!(moved_records.first(), moved_records.last(), "{from:?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_fullest_share_is_left_out_if_the_partitioner_does_not_explain_the_records() -> TestResult {
+    let rows: String = (0..600).map(|id| format!("{id},{}\n", id % 6)).collect();
+    let input = Box::new(std::io::Cursor::new(format!("key,partition\n{rows}")));
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        ..ReadOptions::default()
+    };
+    let options = PlanOptions { to_partitions: PartitionCount::new(12), ..PlanOptions::default() };
+    let mut analysis = options.start(PartitionCount::try_from(6)?)?;
+    analysis.read_source(open(InputFormat::Csv, "in", input, &fields)?.as_mut())?;
+    assert_eq!(fullest_shares(&analysis.finish()?)?, [None, None]);
     Ok(())
 }

@@ -13,10 +13,11 @@ use std::fmt::Write as _;
 
 use copartition::{PartitionCount, Placement, resolve};
 use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
+use copartition_analysis::records::{Batch, RecordSource};
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
-    AnalysisResult, ChanceVerdict, KeyAspect, KeyDisplay, KeyState, LoadPattern, LoadPatternKind,
-    SimulatedAssigner, Spread, SpreadCounter,
+    AnalysisResult, ChanceVerdict, Error, KeyAspect, KeyDisplay, KeyState, LoadPattern,
+    LoadPatternKind, SimulatedAssigner, Spread, SpreadCounter,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 
@@ -324,13 +325,53 @@ fn fuller_first_partitions_are_attributed_to_added_partitions() -> TestResult {
     Ok(())
 }
 
+/// A dump that stands in for a live topic, whose broker may know whether it is compacted.
+struct WithCleanupPolicy {
+    dump: Box<dyn RecordSource>,
+    is_compacted: Option<bool>,
+}
+
+impl RecordSource for WithCleanupPolicy {
+    fn name(&self) -> &str {
+        self.dump.name()
+    }
+
+    fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
+        self.dump.read(batch)
+    }
+
+    fn is_compacted(&self) -> Option<bool> {
+        self.is_compacted
+    }
+}
+
+/// Runs `spread` on 300 records in 3 partitions, whose offsets are `offset_step` apart.
+fn spread_with_policy(
+    is_compacted: Option<bool>,
+    keys: u32,
+    offset_step: u32,
+) -> TestResult<Spread> {
+    let mut input = String::from("k,p,o\n");
+    for record in 0..300 {
+        writeln!(input, "key-{},{},{}", record % keys, record % 3, record / 3 * offset_step)?;
+    }
+    let options = ReadOptions {
+        key_field: Some("k".into()),
+        partition_field: Some("p".into()),
+        offset_field: Some("o".into()),
+        ..ReadOptions::default()
+    };
+    let dump = open(InputFormat::Csv, "in", Box::new(std::io::Cursor::new(input)), &options)?;
+
+    let count = PartitionCount::try_from(3)?;
+    let mut counter = SpreadCounter::new(&resolve("java")?, count, SimulatedAssigner::Apart, 0)?;
+    counter.read_source(&mut WithCleanupPolicy { dump, is_compacted })?;
+    Ok(counter.to_result(10, &KeyDisplay::default()))
+}
+
 #[test]
-fn offset_gaps_with_one_record_per_key_are_reported_as_compaction() -> TestResult {
-    // Each partition has every 21st offset.
-    let compacted = spread_from_records(
-        3,
-        (0..300).map(|key| (format!("key-{key}"), key % 3, 7 * u64::from(key))),
-    )?;
+fn offset_gaps_are_reported_as_compaction_only_if_the_broker_says_so() -> TestResult {
+    let compacted = spread_with_policy(Some(true), 300, 21)?;
     assert!(
         compacted
             .keys
@@ -338,19 +379,31 @@ fn offset_gaps_with_one_record_per_key_are_reported_as_compaction() -> TestResul
             .is_some_and(|missing_fraction| (missing_fraction - 0.95).abs() < 0.01)
     );
     assert_eq!(aspect_state(&compacted, KeyAspect::Stability), Some(KeyState::CannotTell));
-    assert!(render_report(&compacted).contains("\nnote  this looks like a compacted topic"));
+    assert!(render_report(&compacted).contains("\nnote  the topic is compacted"));
 
-    // A topic does not look compacted if it has no gaps, or if its keys have several records each.
-    let without_gaps = spread_from_records(
-        3,
-        (0..300).map(|key| (format!("key-{key}"), key % 3, u64::from(key / 3))),
-    )?;
-    assert_eq!(without_gaps.keys.compacted_fraction, None);
-    let repeated_keys = spread_from_records(
-        3,
-        (0..300).map(|key| (format!("key-{}", key % 90), key % 3, 7 * u64::from(key))),
-    )?;
-    assert_eq!(repeated_keys.keys.compacted_fraction, None);
+    // Compaction does not affect the numbers if there are no gaps, or if the keys repeat.
+    for (is_compacted, keys, offset_step) in
+        [(Some(false), 300, 21), (None, 300, 21), (Some(true), 300, 1), (Some(true), 90, 21)]
+    {
+        let spread = spread_with_policy(is_compacted, keys, offset_step)?;
+        assert_eq!(spread.keys.compacted_fraction, None);
+        assert!(!render_report(&spread).contains("compacted"));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_key_count_is_called_normal_only_within_the_printed_range() -> TestResult {
+    // With 400 keys on 12 partitions, the range ends at 50. Busy keys make the load uneven.
+    for (fullest_keys, expected) in [(50, "random variation: "), (51, "more than expected: ")] {
+        let rows = (0..400_u32).flat_map(|key| {
+            let (partition, records) =
+                if key < fullest_keys { (5, 3) } else { ((6 + key % 11) % 12, 2) };
+            std::iter::repeat_n((format!("key-{key}"), partition, 0), records)
+        });
+        let text = render_report(&spread_from_records(12, rows)?);
+        assert!(text.contains(&format!("{expected}with 400 keys, 19 to 50 per")), "{text}");
+    }
     Ok(())
 }
 

@@ -47,6 +47,8 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
         let key_origin = input.read(|source| {
             topic.read_source(source)?;
             summary.skip_log.add(source);
+            let last_offsets = &mut summary.coverage.last_offsets;
+            *last_offsets = last_offsets.or(source.info().last_offsets);
             Ok(())
         })?;
         summary.context.key_origin = summary.context.key_origin.max(key_origin);

@@ -36,7 +36,7 @@ pub(crate) struct FindArgs {
     pub(crate) all_partitions: bool,
     /// Instead of searching for KEY, print every tombstone of the topic as NDJSON, with its key in
     /// hexadecimal. Exits with 0 if the list is complete, even if it is empty
-    #[arg(long, conflicts_with_all = ["key", "no_key", "format", "html", "redact", "sample", "top"])]
+    #[arg(long, conflicts_with_all = ["key", "no_key", "format", "html", "redact", "top"])]
     pub(crate) tombstones: bool,
     #[command(flatten)]
     pub(crate) broker: BrokerArgs,
@@ -47,6 +47,12 @@ pub(crate) struct FindArgs {
 }
 
 pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
+    if args.broker.end_time().is_some() {
+        return Err(CliError::Message(
+            "find cannot stop at a time: remove -o e@TIME. Each record is listed with its timestamp"
+                .into(),
+        ));
+    }
     if args.tombstones {
         return tombstones::print_all(&args.topic, &args.broker, output);
     }

@@ -10,7 +10,7 @@ use copartition_analysis::{Analysis, IdentifyOptions};
 use crate::args::ReportArgs;
 use crate::error::CliResult;
 use crate::help::REPAIR_DETAILS_HELP;
-use crate::input::InputArgs;
+use crate::input::{InputArgs, OpenOptions};
 use crate::output::Output;
 use crate::stderr::print_note;
 
@@ -74,7 +74,7 @@ pub(crate) fn run(args: &IdentifyArgs, output: &mut Output) -> CliResult {
     // A header or a field may be as sensitive as a key, unlike an hour or a producer id.
     let is_label_user_data = matches!(label, Some(LabelSource::Header(_) | LabelSource::Field(_)));
     let page = args.report.html.open()?;
-    let input = args.input.open_with_label(label)?;
+    let input = args.input.open_with(OpenOptions { label, ..OpenOptions::default() })?;
 
     let options = IdentifyOptions {
         key_memory: args.input.explicit_key_memory(),

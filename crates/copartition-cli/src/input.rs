@@ -42,8 +42,8 @@ use crate::args::parse_partition_count;
 use crate::error::{CliError, CliResult, EXIT_INTERRUPTED};
 
 /// The ids of the flags that only a live topic can have. With any of them, `-n` is not required.
-pub(crate) const LIVE_TOPIC_IDS: [&str; 6] =
-    ["topic", "bootstrap_server", "token_command", "offset", "isolation", "sample"];
+pub(crate) const LIVE_TOPIC_IDS: [&str; 5] =
+    ["topic", "bootstrap_server", "token_command", "offset", "isolation"];
 
 /// The ids of `-X` and `-F`, which imply a live topic unless there is a Schema Registry.
 pub(crate) const PROPERTY_IDS: [&str; 2] = ["property", "command_config"];
@@ -67,33 +67,48 @@ pub(crate) struct InputArgs {
     live: LiveTopicArgs,
 }
 
+/// What a command needs from [`InputArgs::open_with`] that most commands do not.
+#[derive(Default)]
+pub(crate) struct OpenOptions {
+    /// The label to read from each record, by which `identify --by` groups records.
+    pub(crate) label: Option<LabelSource>,
+    /// Whether `--key-format` also applies to a list of keys, and so is valid with a live topic.
+    pub(crate) has_key_list: bool,
+    /// Whether a live topic keeps the partition count that its broker reports, even with `-n`.
+    pub(crate) uses_broker_count: bool,
+}
+
 impl InputArgs {
     /// Validates the arguments, and connects if they name a live topic. Files are opened later, one
     /// at a time, by [`OpenInput::read`].
     pub(crate) fn open(&self) -> CliResult<OpenInput<'_>> {
-        self.open_with_label(None)
+        self.open_with(OpenOptions::default())
     }
 
-    /// Opens the input like [`open`](Self::open), and also reads from each record the label by
-    /// which `identify --by` groups records.
-    pub(crate) fn open_with_label(&self, label: Option<LabelSource>) -> CliResult<OpenInput<'_>> {
+    /// Opens the input like [`open`](Self::open), with other options than the default ones.
+    pub(crate) fn open_with(&self, options: OpenOptions) -> CliResult<OpenInput<'_>> {
+        let OpenOptions { label, has_key_list, uses_broker_count } = options;
         if !self.is_specified() {
             return Err(CliError::Message(
                 "no input was given: pass a file, - for stdin, or -t TOPIC for a live topic".into(),
             ));
         }
-        let explicit_count = self.explicit_partition_count()?;
+        let mut explicit_count = self.explicit_partition_count()?;
         self.selection.print_notes();
         if self.live.is_specified() {
             if !self.files.is_empty() {
                 return Err(files_only_error("FILE"));
             }
-            if let Some(flag) = self.file.specified_flags().next() {
+            let is_allowed = |flag: &str| has_key_list && flag == "--key-format";
+            if let Some(flag) = self.file.specified_flags().find(|flag| !is_allowed(flag)) {
                 return Err(files_only_error(flag));
+            }
+            if uses_broker_count {
+                explicit_count = None;
             }
         }
 
-        let filter = self.selection.to_filter()?;
+        let filter = self.selection.to_filter(self.live.broker.end_time())?;
         let topic = self.live.open(explicit_count, label.clone(), &filter)?;
         let partition_count = match &topic {
             Some(topic) => explicit_count.unwrap_or(topic.partition_count()),
@@ -131,14 +146,14 @@ impl InputArgs {
         self.file.key_format
     }
 
-    /// Returns whether `--sample` is set, which reads equally many records from each partition.
-    pub(crate) fn is_record_sample(&self) -> bool {
-        self.live.broker.is_record_sample()
+    /// Returns whether `--sample-keys` is set.
+    pub(crate) fn is_key_sample(&self) -> bool {
+        self.selection.sample_keys.is_some()
     }
 
     /// Returns whether `-o -N` is set, which cuts all partitions to the same length.
     pub(crate) fn reads_last_offsets(&self) -> bool {
-        self.live.broker.reads_last_offsets()
+        self.live.broker.last_offsets().is_some()
     }
 
     /// Returns the memory limit for keys, in bytes.
@@ -168,13 +183,22 @@ impl InputArgs {
     /// Formats the arguments with which a suggested command reads the same input. With `redact`,
     /// they contain no key.
     pub(crate) fn to_cli_arguments(&self, redact: bool) -> String {
+        self.format_cli_arguments(self.partitions.as_deref(), redact)
+    }
+
+    /// Formats the arguments like [`to_cli_arguments`](Self::to_cli_arguments), but with
+    /// `partitions` as the value of `-n`.
+    pub(crate) fn format_cli_arguments(&self, partitions: Option<&str>, redact: bool) -> String {
         let mut arguments = self.live.to_cli_arguments();
         arguments.extend(self.files.iter().map(|file| shell_quote_path(&file.to_string_lossy())));
-        if let Some(count) = &self.partitions {
+        if let Some(count) = partitions {
             arguments.push(format!("-n {}", shell_quote(count)));
         }
-        arguments.extend(self.file.to_cli_arguments(redact));
-        arguments.extend(self.selection.to_cli_arguments());
+        // With a live topic, `--key-format` is about a list of keys, and other commands refuse it.
+        if !self.is_live() {
+            arguments.extend(self.file.to_cli_arguments(redact));
+        }
+        arguments.extend(self.selection.to_cli_arguments(self.live.broker.end_time()));
         arguments.join(" ")
     }
 }

@@ -139,7 +139,15 @@ fn improve_tips(error: &mut clap::Error, argv: &[OsString]) {
             if argument.starts_with("--") {
                 error.remove(ContextKind::Suggested);
             }
-            Vec::from_iter(tip_for_stray_number(&argument, argv))
+            if argument == "--sample"
+                && let Some(tip) = tip_for_sample(argv)
+            {
+                // clap suggests `--sample-keys`, which reads the whole topic.
+                error.remove(ContextKind::SuggestedArg);
+                vec![tip]
+            } else {
+                Vec::from_iter(tip_for_stray_number(&argument, argv))
+            }
         }
         _ => Vec::new(),
     };
@@ -157,6 +165,17 @@ fn tips_for_missing_flags(missing: &[String], argv: &[OsString]) -> Vec<StyledSt
         tips.push("`where` connects to no broker; `copartition find` searches a live topic".into());
     }
     tips
+}
+
+/// Says how a command that has `-o` reads less of a topic. Only `scan` has `--sample`.
+fn tip_for_sample(argv: &[OsString]) -> Option<StyledStr> {
+    let parser = Cli::command();
+    let command = parser.find_subcommand(argv.get(1)?)?;
+    if command.get_name() == "spread" {
+        return Some("to read only the newest records, use '--since 1h'".into());
+    }
+    let has_offset_flag = command.get_arguments().any(|arg| arg.get_id() == "offset");
+    has_offset_flag.then(|| "to read only the last N offsets of each partition, use '-o -N'".into())
 }
 
 /// Suggests `-n` for an unexpected integer, as in `where user-3 6`, if the command has that flag.

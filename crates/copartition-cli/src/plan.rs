@@ -13,10 +13,11 @@ use crate::output::Output;
 
 /// Show which keys move if you change a topic's partition count or partitioner.
 ///
-/// With a file or a live topic, the command counts the keys and records that move. Without one, it
-/// prints the expected percentage of all keys. If you omit -P and the records have partitions, the
-/// current partitioner is detected as in `copartition identify`. --details prints a checklist for
-/// the change. The command itself changes nothing.
+/// With a file or a live topic, the command counts the keys and records that move, and shows the
+/// fullest partition's share of the records before and after the change. Without one, it prints the
+/// expected percentage of all keys. If you omit -P and the records have partitions, the current
+/// partitioner is detected as in `copartition identify`. --details prints a checklist for the
+/// change. The command itself changes nothing.
 ///
 /// Exits with 0 even if keys move. Exits with 3 (cannot tell) if there are no keys to count, or if
 /// most records are not where the current partitioner puts them, even with fewer partitions.
@@ -100,6 +101,8 @@ const EXAMPLES: &str = r"Examples:
   payments.ndjson: 36 of 40 keys move (90.0%), affecting 90.0% of the keyed
   records
 
+  load         the fullest partition gets 17.5% of the records before the
+               change, and 12.5% after it
   partitioner  librdkafka:consistent_random, detected in these records (override
                it with -P)
   empty key    before: sticky; after: partition 9

@@ -7,12 +7,9 @@ use copartition_input::ReadPurpose;
 
 use crate::args::{OutputFormat, PartitionerArg, ReportArgs};
 use crate::error::{CliError, CliResult};
-use crate::input::InputArgs;
+use crate::input::{InputArgs, OpenInput, OpenOptions};
 use crate::output::Output;
 use crate::stderr::print_note;
-
-/// The ways to count only a part of a topic without cutting its partitions to the same length.
-const SUBSET_HINT: &str = "use --since instead, or --sample-keys 1%, which can miss a hot key";
 
 /// Show the load on each partition, and the cause of any skew.
 ///
@@ -22,12 +19,13 @@ const SUBSET_HINT: &str = "use --since instead, or --sample-keys 1%, which can m
 ///
 /// The records of a dump or a live topic are counted on the partitions that they are on. With -P,
 /// the report also prints a command that shows the load that this partitioner would give.
+/// `copartition plan` shows the load with another partition count.
 ///
 /// Exits with 0 whether or not the load is even, and with 3 (cannot tell) if no record has a
 /// partition.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
-#[command(mut_args(describe_partitioner))]
+#[command(mut_args(adjust_help))]
 pub(crate) struct SpreadArgs {
     #[command(flatten)]
     pub(crate) input: InputArgs,
@@ -50,28 +48,22 @@ pub(crate) struct SpreadArgs {
     pub(crate) report: ReportArgs,
 }
 
-/// Replaces the help of `-P`, whose id is `name`. `mut_arg` would move the flag to the end.
-fn describe_partitioner(arg: Arg) -> Arg {
+/// Replaces the help of `-P`, whose id is `name`, and hides `--sample-keys`, which is refused.
+/// `mut_arg` would move the flags to the end.
+fn adjust_help(arg: Arg) -> Arg {
     const HELP: &str = "The client or partitioner for keys that have no partition in the input. \
         `copartition clients` lists the names [default: java]";
-    if arg.get_id() == "name" { arg.help(HELP) } else { arg }
+    match arg.get_id().as_str() {
+        "name" => arg.help(HELP),
+        "sample_keys" => arg.hide(true),
+        _ => arg,
+    }
 }
 
 pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
     let page = args.report.html.open()?;
-    if args.input.is_record_sample() {
-        return Err(CliError::Message(format!(
-            "spread cannot use --sample, which reads the same number of records from each \
-             partition and would hide any skew: {SUBSET_HINT}"
-        )));
-    }
-    let input = args.input.open()?.with_purpose(ReadPurpose::PartitionLoad);
-    if args.input.reads_last_offsets() {
-        print_note(&format!(
-            "-o -N reads at most N records of each partition, which can hide skew: {SUBSET_HINT}"
-        ));
-    }
+    let input = open_input(&args.input)?.with_purpose(ReadPurpose::PartitionLoad);
     args.partitioner.print_notes(&resolved, args.report.format());
     let options = SpreadOptions {
         partitioner: args.partitioner.is_specified().then_some(resolved),
@@ -103,6 +95,39 @@ pub(crate) fn run(args: &SpreadArgs, output: &mut Output) -> CliResult {
     let result = analysis.finish()?;
     print_unused_options(args, &result.totals);
     output.print_input_result(&args.report, page, result, &args.input, &summary)
+}
+
+/// Opens the input, unless one of its options would give a wrong load.
+fn open_input(args: &InputArgs) -> CliResult<OpenInput<'_>> {
+    const HINT: &str = "use --since 1h to read less, or --counts-only to count faster";
+    if args.reads_last_offsets() {
+        return Err(CliError::Message(format!(
+            "spread cannot use -o -N, which cuts all partitions to the same length and hides \
+             skew: {HINT}"
+        )));
+    }
+    if args.is_key_sample() {
+        return Err(CliError::Message(format!(
+            "spread cannot use --sample-keys, which can miss a hot key: {HINT}"
+        )));
+    }
+
+    let input =
+        args.open_with(OpenOptions { uses_broker_count: true, ..OpenOptions::default() })?;
+    if let Some(requested) = args.explicit_partition_count()?
+        && requested != input.partition_count()
+    {
+        let (name, requested) = (args.name(), requested.get());
+        // The arguments of a live topic contain no key.
+        let redact = false;
+        let topic = args.format_cli_arguments(None, redact);
+        return Err(CliError::Message(format!(
+            "spread counts the records where they are, so -n must be the partition count of \
+             {name}, got {requested}. To see the load with that count, run: copartition plan --to \
+             {requested} {topic}"
+        )));
+    }
+    Ok(input)
 }
 
 /// Prints the report's notes about unused options, if the output format has no place for them.

@@ -65,9 +65,10 @@ impl FlagCheck<'_> {
                 if matches!(self.value("unassigned"), Some("apart" | "round-robin")) {
                     self.report(&["--seed"], "unless --unassigned is sticky or builtin");
                 }
+                self.report(&["--offset-field"], "on spread");
                 if args.counts_only {
-                    let flags = ["--key-memory", "--offset-field", "--value-field"];
-                    self.report(&[flags, KEY_DISPLAY_FLAGS].concat(), "with --counts-only");
+                    let flags = ["--key-memory", "--value-field"];
+                    self.report(&[&flags[..], &KEY_DISPLAY_FLAGS].concat(), "with --counts-only");
                 }
             }
             Command::Identify(_) => self.report(&["--top"], "on identify: split-keys lists keys"),

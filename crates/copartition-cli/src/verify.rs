@@ -15,7 +15,7 @@ use copartition_input::{DetectedInput, InputFormat, ReadOptions, ReadPurpose, de
 use crate::args::{OutputFormat, PartitionerArg, ReportArgs, parse_non_negative};
 use crate::error::{CliError, CliResult};
 use crate::help::REPAIR_DETAILS_HELP;
-use crate::input::InputArgs;
+use crate::input::{InputArgs, OpenOptions};
 use crate::output::Output;
 use crate::stderr::print_note;
 
@@ -67,7 +67,8 @@ pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
     let resolved = args.partitioner.resolve()?;
     let only_keys =
         args.keys.as_deref().map(|path| read_key_set(path, args.input.key_format())).transpose()?;
-    let mut input = args.input.open()?;
+    let has_key_list = only_keys.is_some();
+    let mut input = args.input.open_with(OpenOptions { has_key_list, ..OpenOptions::default() })?;
     let options = VerifyOptions {
         partitioner: Some(resolved),
         history: args.history.clone(),

@@ -276,10 +276,11 @@ def plan(
     """Returns what moves when a topic's partition count or its producers' partitioner changes.
 
     The answer has a checklist. Without `keys` it also has the expected share of all keys; with
-    them, each key that moves, and how much goes from each partition to each. With `observed` it
-    also counts the records that are not where the current partitioner puts them. The default
-    `partitioner` is the one that wrote these records, or `java` if that is not known. `key_format`
-    and `key_memory` are as for `identify`.
+    them, each key that moves, how much goes from each partition to each, and the fullest
+    partition's share of the records before and after the change. With `observed` it also counts
+    the records that are not where the current partitioner puts them. The default `partitioner` is
+    the one that wrote these records, or `java` if that is not known. `key_format` and `key_memory`
+    are as for `identify`.
 
     >>> copartition.plan(6, to=8).expected_share
     0.75

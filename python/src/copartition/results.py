@@ -570,9 +570,9 @@ class Spread(Answer):
 
     @property
     def survivors(self) -> float | None:
-        """The share of offsets that are missing, from 0 to 1, if the topic looks compacted because
-        nearly every key has only one record; null otherwise. The counts then describe the
-        remaining records, not the records that were sent.
+        """The share of offsets that are missing, from 0 to 1, if the broker says that the topic is
+        compacted, and nearly every key has only one record; null otherwise. The counts then
+        describe the remaining records, not the records that were sent.
         """
         return self._given["survivors"]
 
@@ -2477,6 +2477,23 @@ class Plan(Answer):
         stay. Absent if no input was read.
         """
         return self._made(Flow, "flows")
+
+    @property
+    def fullest_share_after(self) -> float | None:
+        """The fullest partition's share of the records with the new partitioner and partition
+        count. It is null in the same cases as fullest_share_before.
+        """
+        return self._given.get("fullest_share_after")
+
+    @property
+    def fullest_share_before(self) -> float | None:
+        """The fullest partition's share of the records, from 0 to 1, if the old partitioner and
+        partition count placed them all. Unassigned records are not counted. It is null if all
+        are unassigned, if the partitioner does not explain the records, with `-o -N` or
+        `--sample-keys`, if records_estimated is true, and for more partitions than `spread`
+        counts.
+        """
+        return self._given.get("fullest_share_before")
 
     @property
     def keys(self) -> int | None:

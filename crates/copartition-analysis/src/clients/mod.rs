@@ -37,7 +37,7 @@ pub use self::settings::{PolicyDifference, Settings, find_matching_settings};
 pub(crate) use self::settings::{format_since_version, partition_key_condition};
 pub(crate) use self::skew_causes::{
     EMPTY_KEYS_HINT, SkewExplanation, explain_constant_partition, explain_empty_key_skew,
-    explain_null_key_skew, explain_sticky_skew,
+    explain_null_key_skew, explain_other_null_key_skew,
 };
 pub(crate) use self::snippet::{add_setting, add_snippets};
 

@@ -79,14 +79,23 @@ pub(crate) fn explain_null_key_skew(
     Some(explanation(cause, hints.join(", or ")))
 }
 
-/// Explains how a client that does not hash null keys can still spread them unevenly. None of the
-/// suggested settings moves a key, so they are safe for the producer's other topics.
-pub(crate) fn explain_sticky_skew() -> SkewExplanation {
+/// Explains null keys that are spread unevenly, although no known client hashes them to the fullest
+/// partition. None of the suggested settings moves a key, so they are safe for the producer's other
+/// topics.
+pub(crate) fn explain_other_null_key_skew(are_all_on_one_partition: bool) -> SkewExplanation {
+    const STICKY: &str =
+        "sticky partitioning: most clients send a burst of records without a key to one partition";
+    const STICKY_HINT: &str = "set sticky.partitioning.linger.ms=0 (librdkafka), or lower \
+        batch.size (Java). Batches get smaller, and no key moves";
+    if !are_all_on_one_partition {
+        return explanation(format!("possibly {STICKY}"), STICKY_HINT);
+    }
     explanation(
-        "possibly sticky partitioning: most clients send a burst of records without a key to one \
-         partition",
-        "set sticky.partitioning.linger.ms=0 (librdkafka), or lower batch.size (Java). Batches get \
-         smaller, and no key moves",
+        format!(
+            "the producer sets the partition, or its custom partitioner hashes null keys. If there \
+             are few records or they came at once, it may be {STICKY}"
+        ),
+        format!("let the client choose the partition of such records. For a burst, {STICKY_HINT}"),
     )
 }
 

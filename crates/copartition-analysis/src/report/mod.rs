@@ -148,6 +148,11 @@ impl Report {
     /// dump has lost keys, whose original bytes cannot be recovered, the report's body is removed
     /// too.
     pub fn with_coverage(mut self, coverage: &Coverage) -> Self {
+        if let Some(count) = coverage.last_offsets {
+            let offsets = if count == 1 { "offset".into() } else { format!("{count} offsets") };
+            self.headline += &format!(" (in the last {offsets} of each partition)");
+        }
+
         let Some(gap) = coverage.describe_gap() else { return self };
         if self.severity == Severity::Failure && coverage.can_prove_fault() {
             self.prepend_fact("warning", gap);

@@ -137,7 +137,7 @@ impl MultipleInputArgs {
             }
         };
         self.selection.print_notes();
-        let filter = self.selection.to_filter()?;
+        let filter = self.selection.to_filter(self.broker.end_time())?;
 
         let mut inputs = Vec::new();
         for (index, spec) in specs.into_iter().enumerate() {
@@ -213,7 +213,7 @@ impl MultipleInputArgs {
         let mut arguments = vec![shell_quote_path(&path.to_string_lossy())];
         arguments.push(format!("-n {}", partition_count.get()));
         arguments.extend(self.file.to_cli_arguments(redact));
-        arguments.extend(self.selection.to_cli_arguments());
+        arguments.extend(self.selection.to_cli_arguments(self.broker.end_time()));
         Ok(ComparedInput {
             full_name,
             name: display_file_name(path),
@@ -237,7 +237,7 @@ impl MultipleInputArgs {
         if let Some(count) = explicit_count {
             arguments.push(format!("-n {}", count.get()));
         }
-        arguments.extend(self.selection.to_cli_arguments());
+        arguments.extend(self.selection.to_cli_arguments(self.broker.end_time()));
 
         let live_topic = self.broker.open(topic, cluster_config, explicit_count, None, &filter)?;
         let full_name = escape_invisible(full_name).into_owned();

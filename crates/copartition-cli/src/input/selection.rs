@@ -26,7 +26,7 @@ pub(super) struct SelectionArgs {
     /// Use only a percentage of the keys, such as 1%, each with all its records. The same keys are
     /// chosen in every input
     #[arg(long, value_name = "P%")]
-    sample_keys: Option<KeySample>,
+    pub(super) sample_keys: Option<KeySample>,
     /// The memory limit for keys, such as 64M or 2G. If the keys need more, only a sample of them
     /// is stored, but every record is still checked [default: 256M, or 64M for identify, verify and
     /// live topics]
@@ -63,19 +63,25 @@ impl SelectionArgs {
     }
 
     /// Converts the flags to a filter. An age such as `1h` is measured from the current time.
-    pub(super) fn to_filter(&self) -> Result<RecordFilter, Error> {
+    /// `end_time` is the TIME of `-o e@TIME`, which means the same as `--until`.
+    pub(super) fn to_filter(&self, end_time: Option<&str>) -> Result<RecordFilter, Error> {
+        if self.until.is_some() && end_time.is_some() {
+            return Err(Error::new("-o e@TIME means the same as --until: use only one of them"));
+        }
         // Each call reads the clock. The end is parsed first, so that `--since 1h --until 1h` is
         // always rejected as an empty period, even if the clock advances between the calls.
-        let until = self.until.as_deref().map(parse_timestamp_or_age).transpose()?;
+        let until = self.until.as_deref().or(end_time).map(parse_timestamp_or_age).transpose()?;
         let since = self.since.as_deref().map(parse_timestamp_or_age).transpose()?;
         check_period(since, until)?;
         Ok(RecordFilter { key_sample: self.sample_keys, since, until, stop_flag: None })
     }
 
     /// Formats `--since` and `--until` for a suggested command that reads the same period.
-    pub(super) fn to_cli_arguments(&self) -> impl Iterator<Item = String> {
-        let times = [("--since", &self.since), ("--until", &self.until)];
-        times.into_iter().filter_map(|(flag, time)| Some(shell_quote_option(flag, time.as_ref()?)))
+    /// `end_time` is the TIME of `-o e@TIME`.
+    pub(super) fn to_cli_arguments(&self, end_time: Option<&str>) -> Vec<String> {
+        let times =
+            [("--since", self.since.as_deref()), ("--until", self.until.as_deref().or(end_time))];
+        times.into_iter().filter_map(|(flag, time)| Some(shell_quote_option(flag, time?))).collect()
     }
 }
 

@@ -1,7 +1,7 @@
 //! [`TopicReader`], which reads one live topic up to the end that it had when it was opened.
 //!
 //! Opening fixes an offset range for each partition. Reading then fetches all partitions into one
-//! queue, and stops each partition at the end of its range, or when its quota of records is used.
+//! queue, and stops each partition at the end of its range.
 
 use std::collections::BTreeSet;
 use std::ffi::{CStr, CString};
@@ -22,7 +22,7 @@ use super::connection::{
 };
 use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message};
 use super::leader_monitor::{LeaderMonitor, METADATA_TIMEOUT};
-use super::offset_range::{LookedUpOffsets, OffsetRange, distribute_evenly, offset_count};
+use super::offset_range::{OffsetRange, offset_count};
 use super::transactions::{HighWatermarks, POLL_INTERVAL};
 use super::value_field::extract_value_field;
 
@@ -36,9 +36,6 @@ pub struct TopicRequest {
     pub properties: Properties,
     /// The part of each partition to read.
     pub offsets: OffsetRange,
-    /// The maximum number of records to read. They are divided evenly among the partitions, and
-    /// taken from the start of each partition's range.
-    pub max_records: Option<u64>,
     /// What to group records by.
     pub group_by: Option<LabelSource>,
     /// How long the cluster may take to respond at first.
@@ -103,15 +100,12 @@ const POLL_TIMEOUT: Duration = Duration::from_millis(100);
 pub(super) const MAX_CONFIG_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The progress of reading one partition.
-#[derive(Default)]
 struct PartitionState {
     /// The offsets that are left to read.
     range: Range<i64>,
-    /// How many more records may be returned.
-    remaining_quota: u64,
     /// The length of the range before anything was read.
     readable_offsets: u64,
-    /// How many requested offsets cannot be read because they are behind an open transaction.
+    /// How many offsets cannot be read because they are behind an open transaction.
     hidden_offsets: u64,
     /// Whether the partition is selected and has records left to read.
     is_active: bool,
@@ -132,7 +126,6 @@ impl TopicReader {
             topic,
             properties,
             offsets,
-            max_records,
             group_by,
             timeout,
             leader_timeout,
@@ -167,9 +160,8 @@ impl TopicReader {
                 .map_err(topic_error)?
         };
         let high_watermarks = HighWatermarks::new(high_watermarks);
-        let mut partitions = resolve_partitions(&mut monitor, count, &offsets, &high_watermarks)
+        let partitions = resolve_partitions(&mut monitor, count, &offsets, &high_watermarks)
             .map_err(topic_error)?;
-        assign_quotas(&mut partitions, max_records);
 
         // The fetch size depends on the number of partitions to read, which is known only now. A
         // client's configuration cannot be changed, so a second client fetches the records.
@@ -246,7 +238,7 @@ impl TopicReader {
     /// Returns an upper bound on the number of records that are left to read.
     pub fn remaining_offsets(&self) -> u64 {
         let active = self.partitions.iter().filter(|partition| partition.is_active);
-        active.map(|partition| offset_count(&partition.range).min(partition.remaining_quota)).sum()
+        active.map(|partition| offset_count(&partition.range)).sum()
     }
 
     /// Counts the offsets that open transactions hide in the partitions that were ever selected.
@@ -306,7 +298,7 @@ impl TopicReader {
 
 impl PartitionState {
     fn has_records_left(&self) -> bool {
-        self.remaining_quota > 0 && !self.range.is_empty()
+        !self.range.is_empty()
     }
 }
 
@@ -329,10 +321,9 @@ fn resolve_partitions(
         std::thread::sleep(POLL_INTERVAL);
     };
 
-    // Times are looked up after the wait, because a broker's search by time does not see past an
-    // open transaction.
-    let [at_start_time, at_end_time] =
-        offsets.timestamps().map(|time| time.map(&mut fetch_offsets));
+    // The start time is looked up after the wait, because a broker's search by time does not see
+    // past an open transaction.
+    let at_start_time = offsets.start_time().map(&mut fetch_offsets);
     let starts = fetch_offsets(EARLIEST_OFFSET)?;
     let committed = offsets
         .consumer_group()
@@ -343,46 +334,20 @@ fn resolve_partitions(
         })
         .transpose()?;
     let looked_up_starts = at_start_time.transpose()?.or(committed).unwrap_or_default();
-    let looked_up_ends = at_end_time.transpose()?.unwrap_or_default();
 
     let mut partitions = Vec::new();
     for (index, (start, end)) in starts.into_iter().zip(ends).enumerate() {
         let (start, end) = (start.unwrap_or(0), end.unwrap_or(0));
-        let looked_up = LookedUpOffsets {
-            start: looked_up_starts.get(index).copied().flatten(),
-            end: looked_up_ends.get(index).copied().flatten(),
-        };
-        let range = offsets.resolve(start..end, looked_up);
-
-        let mut hidden_offsets = high_watermarks.hidden_offsets(index, end);
-        if let Some(requested_end) = looked_up.end {
-            // The user has not asked for offsets after this end, so they are not missing.
-            hidden_offsets = hidden_offsets.min(offset_count(&(end..requested_end)));
-        }
-        let readable_offsets = offset_count(&range);
+        let range = offsets.resolve(start..end, looked_up_starts.get(index).copied().flatten());
         partitions.push(PartitionState {
+            readable_offsets: offset_count(&range),
+            hidden_offsets: high_watermarks.hidden_offsets(index, end),
+            is_active: !range.is_empty(),
+            is_started: false,
             range,
-            readable_offsets,
-            hidden_offsets,
-            ..PartitionState::default()
         });
     }
     Ok(partitions)
-}
-
-/// Divides `max_records` among the partitions, and activates those that get any. Without a limit,
-/// a partition's quota is the length of its range.
-fn assign_quotas(partitions: &mut [PartitionState], max_records: Option<u64>) {
-    let available: Vec<u64> =
-        partitions.iter().map(|partition| partition.readable_offsets).collect();
-    let quotas = match max_records {
-        Some(max_records) => distribute_evenly(max_records, &available),
-        None => available,
-    };
-    for (partition, quota) in partitions.iter_mut().zip(quotas) {
-        partition.remaining_quota = quota;
-        partition.is_active = quota > 0;
-    }
 }
 
 impl RecordSource for TopicReader {
@@ -427,7 +392,6 @@ impl RecordSource for TopicReader {
             match event {
                 ConsumerEvent::Message(message) if message.offset < partition.range.end => {
                     partition.range.start = message.offset + 1;
-                    partition.remaining_quota -= 1;
                     if *records_scanned_for_headers < MAX_RECORDS_FOR_HEADER_NAMES {
                         *records_scanned_for_headers += 1;
                         message.add_header_names(header_names);

@@ -11,6 +11,7 @@ import subprocess
 import time
 import uuid
 import zlib
+from collections import Counter
 
 import kafka_broker
 import pytest
@@ -171,14 +172,50 @@ def test_records_are_counted_where_they_lie(new_topic):
 def test_the_count_that_is_given_holds_and_both_are_said(new_topic):
     topic = new_topic(3)
     topic.send([b"a"], lambda key: 2)
-    servers = topic.bootstrap_servers
-    document, said = spread(topic.name, "-n", "5", servers=servers)
-    assert records(document) == [0, 0, 1, 0, 0]
-    assert said == f"copartition: {topic.name}: 3 partitions now, but using 5 from -n\n"
-    process = start("-t", topic.name, "-n", "2", servers=servers)
-    stdout, stderr = process.communicate(timeout=SECONDS)
-    assert (process.returncode, stdout) == (2, "")
-    assert "partition must be an integer below 2 (the partition count), got 2" in stderr
+    asked = ["split-keys", "-b", topic.bootstrap_servers, "-t", topic.name]
+    done = staged.run(*asked, "-n", 5, "--format", "json")
+    assert json.loads(done.stdout)["partitions"] == 5
+    assert done.stderr == f"copartition: {topic.name}: 3 partitions now, but using 5 from -n\n"
+    error = staged.run(*asked, "-n", 2, exits=2).stderr
+    assert "partition must be an integer below 2 (the partition count), got 2" in error
+
+
+def test_spread_with_another_count_leads_to_the_load_with_that_count(new_topic):
+    keys = [b"shop-%d" % n for n in range(20) for _ in range(n + 1)]
+    topic, grown = new_topic(3), new_topic(8)
+    shares = []
+    for each in topic, grown:
+        each.send(keys)
+        loads = Counter(record.partition for record in each.read())
+        shares.append(max(loads.values()) / len(keys))
+
+    asked = ["spread", "-b", topic.bootstrap_servers, "-t", topic.name]
+    staged.run(*asked, "-n", 3)
+    staged.run(*asked, "-n", 2, exits=2)
+    error = staged.run(*asked, "-n", 8, exits=2).stderr
+    advised = shlex.split(error.partition("run: copartition ")[2])
+    plan = staged.answer(*advised)
+    assert [plan["fullest_share_before"], plan["fullest_share_after"]] == shares
+
+    for subset in ["-o", "-10"], ["--sample-keys", "50%"]:
+        plan = staged.answer(*advised, *subset)
+        assert [plan["fullest_share_before"], plan["fullest_share_after"]] == [None, None]
+
+
+def test_a_list_of_numeric_keys_is_checked_in_a_live_topic(new_topic, tmp_path):
+    topic, ids = new_topic(6), range(1000, 1030)
+    keys = [id.to_bytes(8, "big") for id in ids]
+    topic.send(keys)
+    (tmp_path / "ids.txt").write_text("".join(f"{id}\n" for id in ids))
+    asked = ["verify", "-b", topic.bootstrap_servers, "-t", topic.name, "--key-format", "long"]
+    assert "cannot be used with a live topic" in staged.run(*asked, exits=2).stderr
+    asked += ["--keys", tmp_path / "ids.txt"]
+    assert staged.answer(*asked)["records"] == 30
+
+    topic.send(keys, lambda key: zlib.crc32(key) % 6)
+    report = staged.run(*asked, "--details", exits=1).stdout
+    assert "copartition " in report
+    assert "--key-format" not in report
 
 
 def test_only_committed_records_before_the_first_open_transaction_are_counted(new_topic):
@@ -253,6 +290,7 @@ def test_missing_offsets_of_a_compacted_topic_are_not_records(own, own_topic):
         assert document["records"] <= 151 and time.monotonic() < deadline, document["records"]
         time.sleep(0.2)
     assert document["keys"] == 51
+    assert document["survivors"] > 0.5
 
 
 def test_an_empty_topic_is_not_fine(new_topic):
@@ -283,8 +321,6 @@ def test_offsets_choose_a_part_of_each_partition(new_topic):
     for offsets, expected in [
         (["beginning"], range(20)),
         (["15"], range(15, 20)),
-        (["-3"], range(17, 20)),
-        (["-100"], range(20)),
         (["s@1012500"], range(13, 20)),
         (["e@1004000"], range(4)),
         (["s@1012500", "e@1015000"], range(13, 15)),
@@ -292,6 +328,11 @@ def test_offsets_choose_a_part_of_each_partition(new_topic):
         assert keys(*offsets) == list(expected), offsets
     for offsets in ["end"], ["20"], ["s@1019001"], ["e@1000000"]:
         assert keys(*offsets, exits=3) == []
+
+    asked = ["split-keys", "-b", topic.bootstrap_servers, "-t", topic.name]
+    for count, expected in (3, range(17, 20)), (100, range(20)):
+        split = staged.answer(*asked, "-o", -count, exits=1)["split"]
+        assert sorted(int(key["key"]) for key in split) == list(expected)
 
 
 def test_until_a_time_has_the_records_behind_a_later_one(new_topic):
@@ -302,9 +343,10 @@ def test_until_a_time_has_the_records_behind_a_later_one(new_topic):
         producer.send(topic.name, b"v", b"%d" % key, timestamp_ms=start_ms + second * 1000)
     producer.flush(SECONDS)
     producer.close()
-    until = ["--until", str(start_ms + 5000)]
-    document, _ = spread(topic.name, *until, servers=topic.bootstrap_servers)
-    assert sorted(keys_on(document)) == ["0", "2", "3"]
+    end = start_ms + 5000
+    for until in ["--until", str(end)], ["-o", f"e@{end}"]:
+        document, _ = spread(topic.name, *until, servers=topic.bootstrap_servers)
+        assert sorted(keys_on(document)) == ["0", "2", "3"]
 
 
 def test_since_a_time_each_partition_has_its_rate(new_topic):
@@ -342,49 +384,43 @@ def test_since_a_time_each_partition_has_its_rate(new_topic):
     assert [partition["bytes_per_second"] for partition in partitions] == [0, 4.2, 21]
 
 
-def test_a_sample_has_as_many_records_as_are_asked_for_but_no_load(new_topic):
-    topic = new_topic(3)
-    topic.send([b"%d" % n for n in range(120)], lambda key: 0 if int(key) < 2 else 1 + int(key) % 2)
-    for sample, expected in ("30", 30), ("1000", 120), ("1", 1):
-        asked = ["-b", topic.bootstrap_servers, "-t", topic.name, "--sample", sample]
-        ran = subprocess.run(
-            [CLI, "split-keys", *asked, "--format", "json"],
-            capture_output=True,
-            text=True,
-            timeout=SECONDS,
-            env=os.environ | {"KCAT_CONFIG": ""},
-        )
-        assert json.loads(ran.stdout)["records"] == expected
-        note = f"sampling at most {sample} records, the first ones of each partition"
-        assert note in ran.stderr
-    why = refused(topic.name, "--sample", "30", servers=topic.bootstrap_servers)
-    assert why.startswith("spread cannot use --sample, which reads the same number of records")
-
-
-def test_the_note_of_a_sample_leads_to_a_new_producer(new_topic):
+def test_the_tip_for_a_sample_leads_to_a_new_producer(new_topic):
     topic, keys = new_topic(3), [b"user-%d" % n for n in range(300)]
     topic.send(keys)
     topic.send(keys[:30], lambda key: 0)
     asked = ["verify", "-b", topic.bootstrap_servers, "-t", topic.name]
-    assert "for the newest, use -o -N instead" in staged.run(*asked, "--sample", 60).stderr
+    assert "use '-o -N'" in staged.run(*asked, "--sample", 60, exits=2).stderr
     staged.run(*asked, "-o", -20, exits=1)
 
 
-def test_the_note_of_the_last_offsets_leads_to_the_skew(new_topic):
+def test_a_headline_says_that_only_the_last_offsets_were_read(new_topic):
+    topic, other = new_topic(3), new_topic(3)
+    for each in topic, other:
+        each.send([b"user-%d" % n for n in range(300)])
+    for command in (
+        ["verify"],
+        ["identify"],
+        ["split-keys"],
+        ["plan", "--to", 6],
+        ["compare", "-t", other.name],
+        ["find", "user-299"],
+    ):
+        asked = [*command, "-b", topic.bootstrap_servers, "-t", topic.name]
+        headline = " ".join(staged.run(*asked, "-o", -50).stdout.partition("\n\n")[0].split())
+        assert headline.endswith(" (in the last 50 offsets of each partition)")
+        assert "in the last" not in staged.run(*asked).stdout
+
+
+def test_the_refusal_of_the_last_offsets_leads_to_the_skew(new_topic):
     topic = new_topic(2)
     topic.send([b"%d" % n for n in range(400)], lambda key: int(int(key) < 40))
     more = {"servers": topic.bootstrap_servers}
-
-    document, said = spread(topic.name, "-o", "-40", **more)
-    assert records(document) == [40, 40]
-    assert "can hide skew: use --since instead, or --sample-keys" in said
-
-    for options in ["--since", "1h"], ["-o", "-1h"], ["-o", "0"]:
-        document, said = spread(topic.name, *options, **more)
+    for subset in ["-o", "-40"], ["--sample-keys", "50%"]:
+        error = refused(topic.name, *subset, **more)
+        assert "use --since 1h to read less, or --counts-only" in error
+    for options in ["--since", "1h"], ["--counts-only"], ["-o", "-1h"], ["-o", "0"]:
+        document, _ = spread(topic.name, *options, **more)
         assert records(document) == [360, 40]
-        assert "can hide skew" not in said
-    larger, smaller = records(spread(topic.name, "--sample-keys", "50%", **more)[0])
-    assert larger > 4 * smaller
 
 
 def test_the_check_after_a_repair_finds_a_producer_whose_timestamps_lag(new_topic):

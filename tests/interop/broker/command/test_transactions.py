@@ -85,13 +85,12 @@ def test_a_fault_before_an_open_transaction_stands(shop, topic, checks):
 
 def test_only_hidden_records_that_were_asked_for_count(shop, new_topic):
     topic = new_topic(6).name
-    yesterday = int(time.time() - 86_400) * 1000
-    shop.send(topic, KEYS, more=lambda _: {"timestamp": yesterday})
     shop.send(topic, KEYS)
     key_on = {record.partition(): record.key().decode() for record in shop.read(topic)}
     producer = transactional(shop, topic)
     begin(producer, topic, [key_on[0]])
-    run_all(shop, topic, [("verify", "-o", "e@2h"), ("find", key_on[1])], exits=0)
+    run_all(shop, topic, [("find", key_on[1])], exits=0)
+    # A hidden record can have any timestamp, so an end time does not exclude it.
     hidden = [("verify", "-o", "e@0s"), ("find", key_on[0], "--format", "ndjson")]
     run_all(shop, topic, hidden, exits=3)
     producer.abort_transaction(SECONDS)
@@ -146,3 +145,13 @@ def test_since_counts_old_records_after_a_new_marker(shop, new_topic):
     # The first transaction's marker has the broker's time, so reading starts there.
     assert answer(*scan, "--since", "2h", exits=1)["records"] == 600
     run("verify", "-b", shop.servers, "-t", topic, "-o", -20)
+
+
+def test_transaction_markers_are_not_called_compaction(shop, new_topic):
+    topic = new_topic(6).name
+    producer = transactional(shop, topic)
+    for start in range(0, len(KEYS), 30):
+        begin(producer, topic, KEYS[start : start + 30])
+        producer.commit_transaction(SECONDS)
+    [report] = run_all(shop, topic, [("spread", "--details")], exits=0)
+    assert "compacted" not in report

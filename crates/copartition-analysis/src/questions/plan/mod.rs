@@ -11,6 +11,7 @@
 mod checklist;
 mod expected_share;
 mod move_counter;
+mod partition_load;
 mod partitioning;
 mod record_totals;
 mod report;

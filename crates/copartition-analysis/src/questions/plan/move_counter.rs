@@ -64,6 +64,8 @@ pub struct MoveCounter {
     pub(super) has_input: bool,
     /// Whether the topic is compacted, or `None` if the input does not say.
     pub(super) is_compacted: Option<bool>,
+    /// Whether an input was limited in a way that can leave out a hot key's records.
+    pub(super) may_miss_hot_key: bool,
     /// The number of records so far, including those whose keys are not in the sample.
     pub(super) record_count: u64,
     pub(super) null_key_record_count: u64,
@@ -173,6 +175,7 @@ impl MoveCounter {
             keys: KeyTable::new(usize::MAX, key_memory),
             has_input: false,
             is_compacted: None,
+            may_miss_hot_key: false,
             record_count: 0,
             null_key_record_count: 0,
             partitioner_origin: PartitionerOrigin::Given,
@@ -216,6 +219,8 @@ impl MoveCounter {
             }
         }
         self.doubtful_lines.read_confirming_flags(source);
+        let info = source.info();
+        self.may_miss_hot_key |= info.is_key_sample || info.last_offsets.is_some();
         Ok(())
     }
 
@@ -311,13 +316,22 @@ impl MoveCounter {
         RecordTotals::new([self.from, self.to], self.hashed_form)
     }
 
+    /// Returns the totals for the keys that are in memory, regardless of their records' partitions.
+    pub(super) fn count_totals_of_kept_keys(&self) -> RecordTotals {
+        let mut totals = self.new_totals();
+        for (key, key_records) in self.keys.iter() {
+            totals.add(key, None, key_records.total);
+        }
+        totals
+    }
+
     /// Returns the totals of all records if the keys are sampled, and whether they are estimates.
     /// They are if the later records changed which partitioner was inferred.
     pub(super) fn overflow_totals(&self) -> Option<(RecordTotals, bool)> {
         let overflow = self.overflow.as_ref()?;
         let mut totals = self.new_totals();
         if totals.has_same_change(&overflow.totals) {
-            return Some((overflow.totals, false));
+            return Some((overflow.totals.clone(), false));
         }
 
         for (key, occurrence) in overflow.observed.representatives_with_empty_key() {

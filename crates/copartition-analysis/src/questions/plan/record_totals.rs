@@ -1,15 +1,16 @@
-//! Counts the moved and the misplaced records of a topic whose keys do not fit in memory.
+//! Counts the moved and the misplaced records of a topic, and the load of its partitions.
 //!
-//! A sample of the keys would miss a busy key or a rare producer. So each record is counted as it
-//! is read, with the partitioners that are known by then.
+//! If the keys do not fit in memory, a sample of them would miss a busy key or a rare producer. So
+//! each record is then counted as it is read, with the partitioners that are known by then.
 
 use copartition::Placement;
 
+use super::partition_load::PartitionLoad;
 use super::partitioning::Partitioning;
 use crate::key::HashedForm;
 
 /// The numbers of records with a key that one change moves, or cannot explain.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(super) struct RecordTotals {
     from: Partitioning,
     to: Partitioning,
@@ -19,6 +20,9 @@ pub(super) struct RecordTotals {
     /// The records that are neither where the old partitioner puts them, nor where the new one does
     /// with the old partition count.
     pub(super) misplaced: u64,
+    /// The load if the old partitioner placed every record, wherever the record really is.
+    pub(super) load_before: PartitionLoad,
+    pub(super) load_after: PartitionLoad,
 }
 
 impl RecordTotals {
@@ -30,13 +34,19 @@ impl RecordTotals {
             changes_rule: !from.has_same_rule(to),
             moved: 0,
             misplaced: 0,
+            load_before: PartitionLoad::new(from.partition_count),
+            load_after: PartitionLoad::new(to.partition_count),
         }
     }
 
     /// Returns whether both totals count the same change.
     pub(super) fn has_same_change(&self, other: &Self) -> bool {
-        self.from.has_same_rule(other.from)
-            && self.to.has_same_rule(other.to)
+        // A partitioner that ignores keys has no rule, so only its name can be compared.
+        let is_same = |one: Partitioning, other: Partitioning| {
+            one.has_same_rule(other) || one.partitioner().name() == other.partitioner().name()
+        };
+        is_same(self.from, other.from)
+            && is_same(self.to, other.to)
             && self.hashed_form == other.hashed_form
     }
 
@@ -48,6 +58,8 @@ impl RecordTotals {
         let old_count = self.from.partition_count;
         let mut origin = place(self.from, old_count);
         let destination = place(self.to, self.to.partition_count);
+        self.load_before.add(origin, records);
+        self.load_after.add(destination, records);
 
         if let Some(actual) = partition.map(Placement::Partition)
             && actual != origin

@@ -111,6 +111,7 @@ impl Plan {
         }
 
         let mut facts = Vec::new();
+        facts.extend(self.load_fact());
         facts.extend(self.inferred_partitioner_fact());
         facts.extend(self.misplaced_records_fact());
         facts.extend(self.multiple_fact());
@@ -121,6 +122,31 @@ impl Plan {
             }
         }
         facts
+    }
+
+    /// Says how much of the load the fullest partition gets before and after the change.
+    fn load_fact(&self) -> Option<Fact> {
+        let PlanTotals { counted, null_key, partitioner_origin, .. } = &self.totals;
+        let counts = counted.as_ref()?;
+        let shares = [counts.fullest_share_before, counts.fullest_share_after];
+        let mut text = match shares.map(|share| share.map(format_percent)) {
+            [Some(before), Some(after)] => {
+                format!("{before} of the records before the change, and {after} after it")
+            }
+            [Some(before), None] => format!("{before} of the records before the change"),
+            [None, Some(after)] => format!("{after} of the records after the change"),
+            [None, None] => return None,
+        };
+        let is_mixture = *partitioner_origin == PartitionerOrigin::InferredFromMixture;
+        if counts.misplaced_records > 0 || is_mixture {
+            text += ". This is computed from the keys, not from where the records are";
+        }
+        let are_null_keys_placed =
+            null_key.from.partition.is_some() && null_key.to.partition.is_some();
+        if counts.null_key_records > 0 && !are_null_keys_placed {
+            text += ". Unassigned records without a key are not counted";
+        }
+        Some(("load", format!("the fullest partition gets {text}")))
     }
 
     /// Names the partitioner that the plan starts from, if the user would not expect it.

@@ -122,6 +122,14 @@ pub struct PlanCounts {
     /// True if moved_records and elsewhere_records are estimates; otherwise absent.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub records_estimated: bool,
+    /// The fullest partition's share of the records, from 0 to 1, if the old partitioner and
+    /// partition count placed them all. Unassigned records are not counted. It is null if all are
+    /// unassigned, if the partitioner does not explain the records, with `-o -N` or `--sample-keys`,
+    /// if records_estimated is true, and for more partitions than `spread` counts.
+    pub fullest_share_before: Option<f64>,
+    /// The fullest partition's share of the records with the new partitioner and partition count.
+    /// It is null in the same cases as fullest_share_before.
+    pub fullest_share_after: Option<f64>,
     /// The number of records that have a key.
     #[serde(skip)]
     pub(super) keyed_records: u64,

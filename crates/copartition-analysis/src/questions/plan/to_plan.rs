@@ -9,6 +9,7 @@ use super::checklist::build_checklists;
 use super::expected_share::{expected_moved_share, find_counts_that_move_less};
 use super::move_counter::MoveCounter;
 use super::partitioning::Partitioning;
+use super::record_totals::RecordTotals;
 use super::report::format_headline;
 use super::result::{CountShare, Plan, PlanCounts, PlanSide, PlanTotals, Policies, PolicyMet};
 use crate::answer::SCHEMA_VERSION;
@@ -33,16 +34,31 @@ impl MoveCounter {
             misplaced_records: self.count_misplaced_records(),
             sampled: self.is_sampled(),
             records_estimated: false,
+            fullest_share_before: None,
+            fullest_share_after: None,
             keyed_records: self.record_count - self.null_key_record_count,
             is_mostly_unexplained: false,
         };
-        if let Some((totals, is_estimate)) = self.overflow_totals() {
+        let overflow_totals = self.overflow_totals();
+        if let Some((totals, is_estimate)) = &overflow_totals {
             counts.moved_records = totals.moved;
             counts.misplaced_records = totals.misplaced;
-            counts.records_estimated = is_estimate;
+            counts.records_estimated = *is_estimate;
         }
         counts.is_mostly_unexplained = counts.misplaced_records > counts.keyed_records / 2
             && self.estimate_explained_fraction() < 0.5;
+
+        let is_partitioner_known = !counts.is_mostly_unexplained && self.custom_formula.is_none();
+        if is_partitioner_known && !self.may_miss_hot_key && !counts.records_estimated {
+            let RecordTotals { mut load_before, mut load_after, .. } = match overflow_totals {
+                Some((totals, _)) => totals,
+                None => self.count_totals_of_kept_keys(),
+            };
+            load_before.add(self.from.place(None), self.null_key_record_count);
+            load_after.add(self.to.place(None), self.null_key_record_count);
+            counts.fullest_share_before = load_before.fullest_share();
+            counts.fullest_share_after = load_after.fullest_share();
+        }
 
         let totals = &mut plan.totals;
         totals.sentence = format_headline(Some(&counts), totals.expected_share, self.from);

@@ -88,9 +88,9 @@ const MIN_DOMINANT_FRACTION: f64 = 0.9;
 /// The suffix of a number or a sentence that does not come from a count of all keys.
 pub(super) const ESTIMATE_NOTE: &str = " (an estimate)";
 
-/// The hint for too few keys. It suggests a new topic, because Kafka cannot remove partitions.
-const TOO_FEW_KEYS_HINT: &str =
-    "use a key with more values, use a new topic with fewer partitions, or accept the skew";
+/// The hint for too few keys. Only the keys' hashes show whether another partition count is better.
+const TOO_FEW_KEYS_HINT: &str = "use a key with more values, or accept the skew. plan shows the \
+    load with another partition count";
 
 /// The measurements that the checks judge. An input row with weight 5 counts as five records.
 pub(super) struct KeyStatistics<'a> {
@@ -208,10 +208,7 @@ fn check_cardinality(stats: &KeyStatistics<'_>) -> Outcome {
 
     let summary = format!("{keys} distinct keys for {partitions} partitions");
     if keys < partitions {
-        return Outcome::poor(
-            format!("{summary}: some partitions get none"),
-            format!("use a key with more values, or a new topic with at most {keys} partitions"),
-        );
+        return Outcome::poor(format!("{summary}: some partitions get none"), TOO_FEW_KEYS_HINT);
     }
     if stats.partition_count > 1 && keys < MIN_KEYS_PER_PARTITION * partitions {
         return Outcome::poor(

@@ -153,9 +153,19 @@ impl Spread {
         report.add_omitted_count(hot_keys.len(), MAX_SHOWN_KEYS, "hot keys");
     }
 
-    /// Suggests a command to run next, if one would add information.
+    /// Suggests the commands to run next that would add information.
     fn add_next_step(&self, report: &mut Report) {
         let totals = &self.totals;
+        let is_skewed = report.severity() == Severity::Notice && !self.is_partial;
+        if is_skewed && skew_cause::depends_on_partition_count(self) {
+            let mut command = format!("plan --to {}", 2 * totals.partitions);
+            // If the records have partitions, `plan` detects the partitioner that chose them.
+            if totals.is_partitioner_named && totals.explicit_records == 0 {
+                command += &format!(" -P {}", shell_quote(totals.partitioner));
+            }
+            report.add_next_step("see whether more partitions help", command);
+        }
+
         let are_all_explicit = totals.explicit_records == totals.records;
         if totals.placed_records == 0 && totals.null_key_records > 0 {
             let command =

@@ -85,9 +85,9 @@ pub struct KeyTotals {
     pub keyless: Option<KeylessLoad>,
     /// A pattern in which partitions have records; null if there is none.
     pub pattern: Option<LoadPattern>,
-    /// The share of offsets that are missing, from 0 to 1, if the topic looks compacted because
-    /// nearly every key has only one record; null otherwise. The counts then describe the remaining
-    /// records, not the records that were sent.
+    /// The share of offsets that are missing, from 0 to 1, if the broker says that the topic is
+    /// compacted, and nearly every key has only one record; null otherwise. The counts then describe
+    /// the remaining records, not the records that were sent.
     #[serde(rename = "survivors")]
     pub compacted_fraction: Option<f64>,
     /// The earliest timestamp of the placed records, in milliseconds since 1970; null if a record

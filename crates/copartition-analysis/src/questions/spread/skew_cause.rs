@@ -15,7 +15,7 @@ use super::record_counts::{MIN_RECORDS_TO_JUDGE, is_even_load};
 use super::result::{FullestPartition, HotKey, PartitionLoad, Spread};
 use super::uniformity_test::{ChanceVerdict, HashChance};
 use crate::clients::{
-    SkewExplanation, explain_empty_key_skew, explain_null_key_skew, explain_sticky_skew,
+    SkewExplanation, explain_empty_key_skew, explain_null_key_skew, explain_other_null_key_skew,
 };
 use crate::key::NULL_LIKE_TEXTS;
 use crate::report::format_percent;
@@ -26,7 +26,8 @@ type Fact = (&'static str, String);
 /// Tests for one cause of skew, and returns its explanation if the cause applies.
 type Explainer = fn(&Spread) -> Option<Vec<Fact>>;
 
-/// The causes of skew. Only the first that applies is reported, so specific causes come first.
+/// The specific causes of skew. Only the first that applies is reported. If none does,
+/// [`explain_many_or_busy_keys`] is tried.
 const EXPLAINERS: &[Explainer] = &[
     explain_unhashed_key,
     explain_skipped_partitions,
@@ -36,7 +37,6 @@ const EXPLAINERS: &[Explainer] = &[
     explain_hot_key,
     explain_hashed_key_part,
     explain_added_partitions,
-    explain_many_or_busy_keys,
 ];
 
 /// The ratio between two loads from which their difference is worth explaining. Raising it names
@@ -48,7 +48,7 @@ const MIN_NOTABLE_RATIO: f64 = 1.1;
 /// lets noisier partitions count as level, but needs a larger step between two levels.
 const NOISE_STANDARD_DEVIATIONS: f64 = 3.0;
 
-/// Returns the cause of the skew if the load is uneven, and a note if the topic looks compacted.
+/// Returns the cause of the skew if the load is uneven, and a note if the topic is compacted.
 /// Mild skew that may be chance gets no cause.
 pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
     let totals = &spread.totals;
@@ -57,17 +57,29 @@ pub(super) fn explain_skew(spread: &Spread) -> Vec<Fact> {
 
     let mut facts = Vec::new();
     if totals.placed_records > 0 && totals.partitions > 1 && !is_acceptable {
-        facts = EXPLAINERS.iter().find_map(|explain| explain(spread)).unwrap_or_default();
+        let specific = EXPLAINERS.iter().find_map(|explain| explain(spread));
+        facts = specific.or_else(|| explain_many_or_busy_keys(spread)).unwrap_or_default();
     }
     if let Some(missing_fraction) = spread.keys.compacted_fraction {
         let note = format!(
-            "this looks like a compacted topic: nearly every key occurs once, and {} of the \
-             offsets are gone. The numbers describe the remaining records, not all that were sent",
+            "the topic is compacted: nearly every key occurs once, and {} of the offsets are \
+             gone. The numbers describe the remaining records, not all that were sent",
             format_percent(missing_fraction)
         );
         facts.push(("note", note));
     }
     facts
+}
+
+/// Returns whether an uneven load comes from which keys share a partition, which another partition
+/// count changes. That is not so for a hot key or null keys, or if the producers may be at fault.
+pub(super) fn depends_on_partition_count(spread: &Spread) -> bool {
+    let is_placed_by_hash = match spread.uniformity_verdict() {
+        None | Some(ChanceVerdict::NotByKey) => false,
+        Some(ChanceVerdict::Uneven) => spread.totals.explicit_records == 0,
+        Some(_) => true,
+    };
+    is_placed_by_hash && EXPLAINERS.iter().all(|explain| explain(spread).is_none())
 }
 
 /// Applies if the chosen partitioner does not spread records by their keys, so that only one of
@@ -205,10 +217,10 @@ fn explain_null_keys(spread: &Spread) -> Option<Vec<Fact>> {
     } else if totals.explicit_records == 0 {
         facts.extend(key_health_hint(spread, KeyAspect::Missing));
     } else if totals.null_key_records == totals.records {
-        facts.extend(explain_sticky_skew().into_facts());
+        facts.extend(explain_other_null_key_skew(are_all_on_one_partition).into_facts());
     } else {
         // Beside keyed records, a null key is more likely the mistake.
-        let SkewExplanation { cause, hint } = explain_sticky_skew();
+        let SkewExplanation { cause, hint } = explain_other_null_key_skew(are_all_on_one_partition);
         facts.extend(key_health_hint(spread, KeyAspect::Missing));
         facts.push(("note", format!("{cause}. If they need no key, {hint}")));
     }
@@ -454,6 +466,14 @@ fn explain_uneven_key_counts(spread: &Spread, test: &HashChance) -> Vec<Fact> {
     let reason = match test.verdict {
         ChanceVerdict::NotByKey => return explain_split_keys(spread),
         ChanceVerdict::TooEven => return Vec::new(),
+        ChanceVerdict::Even | ChanceVerdict::TooFewKeys if test.exceeds_expected_range => format!(
+            "more than expected: with {} keys, {:.0} to {:.0} per partition are normal{}. This can \
+             be chance, or the partitioner puts many of these keys on the same partition",
+            spread.keys.keys,
+            test.min_expected_keys,
+            test.max_expected_keys,
+            spread.estimate_note()
+        ),
         ChanceVerdict::Even | ChanceVerdict::TooFewKeys => format!(
             "random variation: with {} keys, {:.0} to {:.0} per partition are normal{}",
             spread.keys.keys,

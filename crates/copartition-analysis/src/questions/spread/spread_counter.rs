@@ -32,16 +32,14 @@ use crate::records::{
 };
 use crate::sampling::sample_one_in;
 
-/// The fraction of the keys that must have exactly one record for a topic to look compacted. It is
-/// below 1, because compaction skips the newest records. Raising it would miss compacted topics
-/// that have recent duplicates.
+/// The fraction of the keys that must have exactly one record before compaction is said to affect
+/// the numbers. It is below 1, because compaction skips the newest records.
 const MIN_COMPACTED_SINGLE_RECORD_FRACTION: f64 = 0.95;
 
-/// The fraction of the offsets that must be missing for a topic to look compacted. Lowering it
-/// would mistake transaction markers, which also take up offsets, for compaction.
+/// The fraction of the offsets that must be missing before compaction is said to affect the numbers.
 const MIN_COMPACTED_MISSING_FRACTION: f64 = 0.05;
 
-/// The number of input rows below which no topic is called compacted, for lack of evidence.
+/// The number of input rows below which compaction is not mentioned, for lack of evidence.
 const MIN_COMPACTED_ROWS: u64 = 20;
 
 /// Counts the records and the distinct keys of each partition, and finds the hot keys.
@@ -77,6 +75,9 @@ pub struct SpreadCounter {
     partition_sums: Vec<PartitionSums>,
     keys: KeySketch,
     offsets: OffsetRanges,
+    /// Whether the broker says that the topic is compacted. Missing offsets do not prove that,
+    /// because transaction markers take up offsets too.
+    is_compacted: bool,
     /// The period of the placed records that have a timestamp.
     period: Option<Span>,
     /// The name of the field that the keys were read from; empty if there is none.
@@ -126,6 +127,7 @@ impl SpreadCounter {
             partition_sums: vec![PartitionSums::default(); partition_count],
             keys: KeySketch::new(Self::MAX_KEYS, DEFAULT_KEY_MEMORY),
             offsets: OffsetRanges::default(),
+            is_compacted: false,
             period: None,
             key_field: String::new(),
             null_like_records: [0; NULL_LIKE_TEXTS.len()],
@@ -191,6 +193,7 @@ impl SpreadCounter {
             }
             Ok(())
         })?;
+        self.is_compacted = source.is_compacted() == Some(true);
         self.key_field = source.info().key_field.unwrap_or_default().into();
         Ok(())
     }
@@ -444,18 +447,19 @@ impl SpreadCounter {
         fraction(single_record_keys as u64, sample.len() as u64)
     }
 
-    /// Returns the fraction of the offsets that are missing, if the topic looks compacted: every
-    /// row has a key, nearly every key has one record, and the offsets have gaps.
+    /// Returns the fraction of the offsets that are missing, if the topic is compacted and that
+    /// shows: every row has a key, nearly every key has one record, and the offsets have gaps.
     ///
-    /// 300 different keys at every seventh offset look compacted. The same keys at consecutive
-    /// offsets do not, and neither do 90 keys that repeat.
+    /// It shows with 300 different keys at every seventh offset. It does not with the same keys at
+    /// consecutive offsets, or with 90 keys that repeat.
     fn compacted_fraction(&self, rows: u64, single_record_fraction: f64) -> Option<f64> {
         let missing_fraction = self.offsets.missing_fraction()?;
-        let looks_compacted = self.keys.rows() == rows
+        let shows_compaction = self.is_compacted
+            && self.keys.rows() == rows
             && rows >= MIN_COMPACTED_ROWS
             && single_record_fraction >= MIN_COMPACTED_SINGLE_RECORD_FRACTION
             && missing_fraction >= MIN_COMPACTED_MISSING_FRACTION;
-        looks_compacted.then_some(missing_fraction)
+        shows_compaction.then_some(missing_fraction)
     }
 
     /// Detects which bytes of the keys decide their partitions. That is the whole key, except in

@@ -37,6 +37,10 @@ pub struct HashChance {
     /// The upper end of the range that holds every partition's key count with 95% probability.
     #[serde(rename = "most")]
     pub max_expected_keys: f64,
+    /// Whether a partition has more tested keys than the upper end of that range. The test can pass
+    /// even then, because it is about all partitions together, and has a stricter limit.
+    #[serde(skip)]
+    pub(super) exceeds_expected_range: bool,
     /// The number of partitions that have a tested key.
     pub used: u32,
     /// How many partitions get a key on average when a good hash spreads this many keys, rounded to
@@ -124,6 +128,10 @@ impl HashChance {
             p: if is_test_valid { p_value } else { None },
             min_expected_keys: min_expected as f64 * scale,
             max_expected_keys: max_expected as f64 * scale,
+            exceeds_expected_range: histogram
+                .partition_keys
+                .iter()
+                .any(|&keys| keys > max_expected),
             used: histogram.partition_keys.iter().filter(|&&keys| keys > 0).count() as u32,
             expected_used_partitions: (expected_used * 100.0).round() / 100.0,
         })
