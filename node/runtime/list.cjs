@@ -8,12 +8,19 @@ const { isObject } = require('./options.cjs')
 
 /**
  * Converts an iterable to an array. Returns undefined for any other value, and for a string.
+ * Throws for a `Map`, whose items are pairs.
  *
  * @param {any} values
  * @param {(value: any) => unknown} copyItem
  */
 function list(values, copyItem = copyKey) {
   if (typeof values !== 'object' || !values?.[Symbol.iterator]) return undefined
+  if (values instanceof Map) {
+    const message =
+      'a Map is not a list: pass map.keys() or map.values(). ' +
+      'For the count of each key, spread and plan take the option weights: map.values()'
+    throw Object.assign(new TypeError(message), { code: 'key_type' })
+  }
   const copies = []
   // Unlike `push`, an assignment uses no method that other code could have replaced.
   for (const value of values) copies[copies.length] = copyItem(value)

@@ -335,6 +335,7 @@ test('the error for an invalid value has its index', () => {
     ],
     [() => identify('abc', [1, 2, 3], 6), 'key_type', 'keys must be an iterable, got string'],
     [() => identify({}, [1], 6), 'key_type', 'keys must be an iterable, got object'],
+    [() => spread(new Map([['guest', 600]]), 6), 'key_type', /^a Map is not a list: .*weights: map.values/],
     [() => identify(['a'], 1, 6), 'key_type', 'observed must be an iterable, got number'],
     [
       () => identify(['a', 'b'], [1, 6], 6),
