@@ -2,8 +2,9 @@
 //! Compose file or Spring profiles. Each producer is a *scope*, and a setting must count only for
 //! the scopes that it applies to.
 //!
-//! The cases compare a [`summary`] such as `0 murmur2` or `3 a=murmur2; b=?`. Its number is the
-//! exit code: 0 for passed, 1 for failed (here, a setting without effect), and 3 for "cannot tell".
+//! The cases compare a [`summary`] such as `0 murmur2` or `3 a=murmur2; b=?`. Its number judges
+//! the settings, whatever partitioner they select: 0 if all work, 1 if one has no effect, and 3 for
+//! "cannot tell".
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if its file cannot be read")]
 
@@ -22,7 +23,7 @@ fn check(client: &str, name: &str, text: &str, arguments: &[&str]) -> CheckedCon
     CheckConfigOptions { settings, target_partitioner: None }.run_with_file(client, &file).unwrap()
 }
 
-/// Returns the exit code and the partitioner, or each scope's partitioner if the result is "cannot
+/// Returns the judgement and the partitioner, or each scope's partitioner if the result is "cannot
 /// tell" and lists scopes. A partitioner is shown without its client prefix, and as `?` if it is
 /// unknown.
 fn summary(checked: &CheckedConfig) -> String {
@@ -37,7 +38,9 @@ fn summary(checked: &CheckedConfig) -> String {
     } else {
         short_name(checked.partitioner).into()
     };
-    format!("{} {partitioners}", checked.status().exit_code())
+    let mut without_target = checked.clone();
+    without_target.likeness = None;
+    format!("{} {partitioners}", without_target.status().exit_code())
 }
 
 /// Checks all cases, and reports every mismatch. A case is a client, a file name, the file's text

@@ -202,6 +202,8 @@ fn errors_have_the_messages_of_the_core_library() {
             "partition_count" => vec!["where", "user-1", "-n", &count],
             "unknown_partitioner" => vec!["where", "user-1", "-n", "6", "-P", as_str(&row["name"])],
             "unknown_client" => vec!["settings", as_str(&row["name"]), "--like", "java"],
+            // The CLI takes the hashed value out of the key, so it accepts these partitioners.
+            "refused" if row["id"] == "key_not_hashed" => return None,
             "refused" => {
                 let key_arguments = match row["key"].as_str() {
                     Some(key) => vec![key, "--key-format", "hex"],
