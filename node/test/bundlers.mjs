@@ -85,7 +85,7 @@ for (const environment of ['jsdom', 'node']) {
   test(`Jest loads the package in its environment ${environment}`, () => {
     const program = `const { Partitioner, partition } = require('copartition')
       test('partitions', () => {
-        expect(partition('user-3', 6, {})).toBe(5)
+        expect(partition('user-3', 6, 'java', {})).toBe(5)
         for (const key of ['user-3', Buffer.from('user-3')]) {
           const placed = new Partitioner('java', 6).partitionBatch(Array(100).fill(key))
           expect([...placed]).toEqual(Array(100).fill(5))

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
+import kafka.partitioner
 import pytest
 
 import copartition
@@ -47,8 +48,9 @@ def test_each_call_refuses(call: str, name: str, code: str) -> None:
 @pytest.mark.parametrize("drop_in", DROP_INS)
 def test_each_drop_in_refuses_when_it_is_created(drop_in: str, name: str, code: str) -> None:
     option_sets: list[dict[str, object]] = [{"partitioner": name}]
-    # aiokafka does not pass the topic to its partitioner.
-    if drop_in != "aiokafka":
+    # aiokafka and kafka-python 2 do not pass the topic to their partitioner.
+    is_version_2 = drop_in == "kafka-python" and not hasattr(kafka.partitioner, "Partitioner")
+    if drop_in != "aiokafka" and not is_version_2:
         option_sets.append({"partitioner": "java", "topics": {"orders": name}})
     for options in option_sets:
         with pytest.raises(copartition.Error) as raised:

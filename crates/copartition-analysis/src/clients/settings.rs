@@ -341,7 +341,8 @@ impl Settings {
                 .is_ok_and(|reverse| reverse.possible || reverse.has_code())
         };
         // That client must not be told to stop partitioning by key.
-        let uses_keys = resolve(&current).is_ok_and(|resolved| resolved.partitioner.rule().is_some());
+        let uses_keys =
+            resolve(&current).is_ok_and(|resolved| resolved.partitioner.rule().is_some());
         if !self.has_code()
             && uses_keys
             && let Some(target_row) = resolve(target).ok().and_then(|resolved| resolved.client)

@@ -56,7 +56,6 @@ pub use version_note::VersionNote;
 /// versions.
 #[derive(Debug)]
 #[non_exhaustive]
-#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Client {
     /// The client's name, such as `kafka-python`.
     pub name: &'static str,
