@@ -69,8 +69,8 @@ def remove_partitioner(settings: dict[str, Any]) -> None:
     for name in reversed(list(settings)):
         if name in _PARTITIONER_SETTINGS and (value := settings.pop(name)) is not None:
             raise ValueError(
-                f"conf must be without {name}, got {value!r}: "
-                f"remove it, and {_suggest_argument(value)}"
+                f"conf must be without {name}, got {value!r}: remove it to keep the partitioner "
+                f"that you passed. To use that setting instead, {_suggest_argument(value)}"
             )
 
 
