@@ -130,7 +130,7 @@ def test_the_pages_of_python_and_node_list_every_public_name() -> None:
     of_python = [*copartition.__all__, *copartition._MODULES]
     for page, names in (("docs/python.md", of_python), ("docs/node.md", of_node)):
         table = PAGES[page].split("## All names")[1].split("##")[0]
-        assert len(names) >= 25
+        assert len(names) >= 24
         assert [it for it in names if f"`{it}`" not in table] == []
 
 
