@@ -9,7 +9,7 @@ use std::ffi::{OsStr, OsString};
 use copartition_input::{Properties, Property, split_credentials};
 
 use super::rpk::RpkEnvironment;
-use crate::error::CliResult;
+use crate::error::{CliError, CliResult};
 use crate::stderr::print_note_once;
 
 /// Reads client properties from these sources, of which a later one overrides an earlier one:
@@ -51,24 +51,26 @@ pub(crate) fn read_properties<'a>(
         brokers.iter().all(|broker| named.contains(broker))
     };
 
+    let rpk_for_brokers = rpk.as_ref().filter(|_| names_all_brokers(rpk_brokers));
     if let Some(path) = &default_file {
         if !names_all_brokers(file_alone.get("bootstrap.servers")) {
+            if rpk_for_brokers.is_some_and(RpkEnvironment::has_login_without_tls_setting) {
+                reject_loss_of_tls(&properties, path)?;
+            }
             drop_login(&mut properties, is_broker_login, path, "brokers that are");
         }
         if registry.is_some_and(|url| !names_registry(&file_alone, url)) {
             drop_login(&mut properties, is_registry_login, path, "a Schema Registry that is");
         }
     }
-    if let Some(rpk) = &rpk {
-        if names_all_brokers(rpk_brokers) {
-            return rpk.fill_gaps(&properties);
-        }
-        if rpk.has_login() {
-            print_note_once(
-                "not using rpk's login and TLS variables for brokers that are not in RPK_BROKERS; \
-                 to use them, add the brokers there",
-            );
-        }
+    if let Some(rpk) = rpk_for_brokers {
+        return rpk.fill_gaps(&properties);
+    }
+    if rpk.as_ref().is_some_and(RpkEnvironment::has_login) {
+        print_note_once(
+            "not using rpk's login and TLS variables for brokers that are not in RPK_BROKERS; to \
+             use them, add the brokers there",
+        );
     }
     Ok(properties)
 }
@@ -85,6 +87,22 @@ fn find_default_kcat_file() -> Option<OsString> {
     file.exists().then(|| file.into())
 }
 
+/// Fails if it is the file at `path` that turns TLS on. Without the file's login, `rpk`'s password
+/// would be sent in clear text.
+fn reject_loss_of_tls(properties: &Properties, path: &OsStr) -> CliResult<()> {
+    let protocol = properties.entries().iter().rfind(|entry| entry.name == "security.protocol");
+    if protocol
+        .is_some_and(|entry| entry.is_from_file && entry.value.to_uppercase().ends_with("SSL"))
+    {
+        return Err(CliError::Message(format!(
+            "{} turns TLS on, but does not name the brokers that get rpk's password: pass the file \
+             with -F, or set RPK_TLS_ENABLED to true or false",
+            path.display()
+        )));
+    }
+    Ok(())
+}
+
 /// Removes the login that the file at `path` has added, and tells the user if there was one.
 /// `servers` is the note's phrase for those that do not get the login.
 fn drop_login(
@@ -99,8 +117,8 @@ fn drop_login(
     if dropped.any(|property| !property.value.eq_ignore_ascii_case("plaintext")) {
         let path = path.to_string_lossy();
         print_note_once(&format!(
-            "not using the login in {path} for {servers} not named in that file; to use it, pass \
-             the file with -F"
+            "not using the login and TLS settings in {path} for {servers} not named in that file; \
+             to use them, pass the file with -F"
         ));
     }
     properties.retain(|property| !is_dropped(property));

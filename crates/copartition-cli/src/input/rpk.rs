@@ -78,6 +78,13 @@ impl RpkEnvironment {
         self.get("RPK_USER").is_some() || self.has_tls().unwrap_or(true)
     }
 
+    /// Returns whether the variables have a user, and leave open whether to use TLS.
+    pub(super) fn has_login_without_tls_setting(&self) -> bool {
+        self.get("RPK_USER").is_some()
+            && self.get(TLS_ENABLED).is_none()
+            && !self.has_tls().unwrap_or(true)
+    }
+
     /// Returns `properties` with the variables as their defaults. Fails if a variable cannot be
     /// obeyed.
     pub(super) fn fill_gaps(&self, properties: &Properties) -> CliResult<Properties> {
@@ -105,7 +112,9 @@ impl RpkEnvironment {
             defaults.push(("enable.ssl.certificate.verification", "false"));
         }
         if let Some(user) = user {
-            defaults.push(("sasl.mechanism", self.mechanism()?));
+            if !properties.is_set("sasl.mechanism") && !properties.is_set("sasl.mechanisms") {
+                defaults.push(("sasl.mechanism", self.mechanism()?));
+            }
             defaults.push(("sasl.username", user));
             defaults.push(("sasl.password", self.get("RPK_PASS").unwrap_or_default()));
         }

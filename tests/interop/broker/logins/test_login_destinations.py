@@ -157,6 +157,28 @@ def test_an_empty_kcat_config_means_no_file(serve, run, kcat_file):
     assert not own.received
 
 
+def test_rpks_password_does_not_lose_the_tls_of_kcats_default_file(serve, run, kcat_file):
+    broker = serve(Broker)
+    kcat_file.write_text("security.protocol=SASL_SSL\n")
+    rpk = {"RPK_BROKERS": broker.address, **RPK_LOGIN}
+    assert "or set RPK_TLS_ENABLED" in run(*verify(), **rpk).stderr
+    assert not broker.received
+
+    run(*verify("-F", kcat_file), **rpk)
+    run(*verify(), **rpk, RPK_TLS_ENABLED="true")
+    assert broker.received.startswith(TLS_HANDSHAKE) and not has_login(broker)
+    run(*verify(), **rpk, RPK_TLS_ENABLED="false")
+    assert has_login(broker)
+
+
+def test_a_files_mechanism_replaces_one_of_rpk_that_is_not_supported(serve, run, kcat_file):
+    broker = serve(Broker)
+    kcat_file.write_text(SASL)
+    rpk = RPK_LOGIN | {"RPK_BROKERS": broker.address, "RPK_SASL_MECHANISM": "OAUTHBEARER"}
+    run(*verify("-F", kcat_file), **rpk)
+    assert has_login(broker)
+
+
 def test_another_broker_does_not_cause_a_request_to_the_token_endpoint(serve, run, kcat_file):
     own, other, endpoint = serve(Broker), serve(Broker), serve(Http)
     kcat_file.write_text(
