@@ -204,8 +204,10 @@ impl Advisor<'_> {
             producer_changes: changes,
             ..basic_migration(target, current_count)
         };
-        if self.health.has_finding(FindingKind::HeartbeatKeys) {
-            migration.final_check = self.key_only_check();
+        if self.health.has_finding(FindingKind::HeartbeatKeys)
+            || self.health.has_finding(FindingKind::AmbiguousSchemas)
+        {
+            migration.final_check = self.key_check();
         }
         migration
     }
@@ -232,7 +234,7 @@ impl Advisor<'_> {
              order, and save the offsets where it stops.",
             migration.partitioner.unwrap_or("PARTITIONER")
         ));
-        let final_check = self.key_only_check();
+        let final_check = self.key_check();
         let check = Instruction::new("Check that each id has one format and one partition in NEW.")
             .with_command(SuggestedCommand::OnNewTopic(final_check.clone()));
         TopicMigration {
@@ -255,7 +257,7 @@ impl Advisor<'_> {
             SummaryRole::Fix,
             "copy the original topic again, and keep each record's partition",
         );
-        let final_check = self.key_only_check();
+        let final_check = self.key_check();
         let check = Instruction::new("Check that each inner key has one partition in NEW.")
             .with_command(SuggestedCommand::OnNewTopic(final_check.clone()));
         TopicMigration {
@@ -269,11 +271,14 @@ impl Advisor<'_> {
         }
     }
 
-    /// Returns the subcommand that checks the new topic without expecting a partitioner.
-    fn key_only_check(&self) -> String {
+    /// Returns a subcommand that checks the new topic's keys, and that a repaired topic can pass.
+    fn key_check(&self) -> String {
         // A heartbeat key is on every partition, which makes `split-keys` fail, but not `scan`.
         if self.health.has_finding(FindingKind::HeartbeatKeys) {
             "scan".into()
+        } else if self.health.has_finding(FindingKind::AmbiguousSchemas) {
+            // `split-keys` cannot tell if two types of keys share their ids.
+            format!("verify -P {}", shell_quote(self.target_or_default().unwrap_or("PARTITIONER")))
         } else {
             "split-keys".into()
         }

@@ -94,6 +94,17 @@ fn the_same_ids_under_two_schema_ids_cannot_pass_but_the_suggested_check_does() 
 }
 
 #[test]
+fn a_repair_of_two_types_of_keys_ends_with_a_check_that_they_can_pass() -> TestResult {
+    let producers = [JAVA.form(Avro(1)), JAVA.form(Avro(2)), JAVA.form(Digits), JAVA.form(Long)];
+    let faulty = History { entity_count: Some(9), ..History::new(producers) }.to_topic()?;
+    let report = commands::identify(&faulty)?.report;
+    assert_contains(&report, "copartition verify -P java -b kafka:9092 -t NEW");
+    assert_not_contains(&report, "split-keys -b kafka:9092 -t NEW");
+    assert_eq!(commands::verify(&topic_with_two_schemas()?)?.exit_code, 0);
+    Ok(())
+}
+
+#[test]
 fn a_binary_tenant_number_is_not_taken_for_a_clear_schema_id() -> TestResult {
     let mut topic = History::new([JAVA]).to_topic()?;
     for (index, record) in (0u32..).zip(&mut topic.records) {
