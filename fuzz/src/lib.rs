@@ -284,11 +284,11 @@ pub fn c_functions(data: &[u8]) {
         let name = name.as_ptr().cast();
         let partitioner = c::cop_partitioner_find(name).or(c::cop_partitioner_at(which.into()));
         c::cop_partitioner_name(partitioner);
-        c::cop_group_partition(name, n, &raw mut partition);
+        let _ = c::cop_group_partition(name, n, &raw mut partition);
         c::cop_status_message(first.cast_unsigned());
         let placed = c::cop_partition(partitioner, key, len, n, &raw mut partition);
         assert!(placed != c::cop_status::Ok || (-1..n).contains(&partition));
-        c::cop_hash(partitioner, key, len, &raw mut hash);
+        let _ = c::cop_hash(partitioner, key, len, &raw mut hash);
 
         let mut column = match layout % 6 {
             0 => c::cop_keys_offsets32(key, len, ints.as_ptr(), ints.len()),
@@ -302,21 +302,22 @@ pub fn c_functions(data: &[u8]) {
             c::cop_keys_set_validity(&raw mut column, text.as_ptr(), len, second as usize);
         }
         let column = Some(&column);
-        c::cop_partition_batch(partitioner, column, n, partitions.as_mut_ptr(), rows);
-        c::cop_hash_batch(partitioner, column, hashes.as_mut_ptr(), rows);
+        let _ = c::cop_partition_batch(partitioner, column, n, partitions.as_mut_ptr(), rows);
+        let _ = c::cop_hash_batch(partitioner, column, hashes.as_mut_ptr(), rows);
         let counts = counts.as_mut_ptr();
-        c::cop_count_batch(partitioner, column, n, counts, rows, &raw mut unassigned);
+        let _ = c::cop_count_batch(partitioner, column, n, counts, rows, &raw mut unassigned);
 
         let (ids, len) =
             (if layout.is_multiple_of(2) { null() } else { ints.as_ptr() }, ints.len());
         let (last, out) = ((&raw mut hash).cast(), &raw mut partition);
         let mut turn = c::cop_round_robin { counter: first.cast_unsigned(), resets: width.into() };
-        c::cop_round_robin_partition(&raw mut turn, ids, len, n, out);
+        let _ = c::cop_round_robin_partition(&raw mut turn, ids, len, n, out);
         let (chosen, kafka_python) = (which.into(), width.into());
         let mut sticky = c::cop_sticky_cache { partition: first, chosen, kafka_python };
         let sticky = &raw mut sticky;
-        c::cop_sticky_cache_partition(sticky, ids, len, n, Some(draw), last, out);
-        c::cop_sticky_cache_on_new_batch(sticky, second, ids, len, n, Some(draw), last, out);
+        let _ = c::cop_sticky_cache_partition(sticky, ids, len, n, Some(draw), last, out);
+        let _ =
+            c::cop_sticky_cache_on_new_batch(sticky, second, ids, len, n, Some(draw), last, out);
 
         let mut state = MaybeUninit::uninit();
         let (state, choice) = (state.as_mut_ptr(), u32::from(layout % 5));
