@@ -31,7 +31,7 @@ from copartition.copy._resume.hints import (
 from copartition.copy._resume.resume import resume
 from copartition.copy._shared.console import CopyError, ProgressMeter, format_count, print_note
 from copartition.copy._shared.options import Options
-from copartition.copy._shared.progress import Progress
+from copartition.copy._shared.progress import MAX_PARTITIONS, Progress
 from copartition.copy._shared.rounds import Rounds
 from copartition.copy._shared.topic import OFFSET, PARTITION, Record, compares_last_values
 from copartition.copy._write.backlog import Backlog, Origin
@@ -101,6 +101,12 @@ class _Copier:
         self._started_at = _now()
         self.written_count = 0
         self._old, self._new = cluster.fetch_topic(options.old), cluster.fetch_topic(options.new)
+        for topic in (self._old, self._new):
+            if topic.partitions > MAX_PARTITIONS:
+                raise CopyError(
+                    f"{topic.name} must have at most {MAX_PARTITIONS:,} partitions, got "
+                    f"{topic.partitions:,}: copy it with Kafka Connect or your own program"
+                )
         if self._new.under_min_isr:
             print_note(f"{format_under_min_isr(self._new)}. A copy has to wait for them")
         self.codec = codec or choose_codec(

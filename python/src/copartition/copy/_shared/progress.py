@@ -19,6 +19,9 @@ from copartition.copy._shared.rounds import Rounds, decode_rounds, join_rounds
 # accepts 4,096 bytes by default.
 MAX_SKIPS = 64
 
+# The most partitions of either topic. Each transaction stores about 400 bytes for each.
+MAX_PARTITIONS = 10_000
+
 # Each range has its first offset and the one after its last. They ascend, and do not touch.
 Ranges = list[tuple[int, int]]
 

@@ -32,6 +32,10 @@ from copartition.copy._write.destination import GZIP_LEVEL, max_batch_bytes
 # The producer closes a connection that is idle for one part in this many of the timeout.
 _IDLE_PARTS = 6
 _MIN_IDLE_SECONDS = 15
+# A broker stores the offsets of one request as one batch, of at most 1 MiB by default.
+_MAX_OFFSET_REQUEST_BYTES = 512 << 10
+# Beside its metadata and the names of its group and topic, a stored offset takes about this much.
+_STORED_OFFSET_BYTES = 50
 
 
 def producer_config(cluster: Cluster, old: Topic, new: Topic, codec: str) -> dict[str, Any]:
@@ -207,11 +211,16 @@ class Writer:
 
     def _send_offsets(self, topic: str, committed: list[tuple[int, str]]) -> None:
         """Adds an encoded progress of the copy from `topic` to the transaction."""
+        group, _ = self._groups[topic]
         offsets = [
             TopicPartition(topic, partition, offset, metadata)
             for partition, (offset, metadata) in enumerate(committed)
         ]
-        self._add_to_transaction(topic, offsets)
+        longest_metadata = max(len(metadata) for _, metadata in committed)
+        offset_bytes = longest_metadata + len(group) + len(topic) + _STORED_OFFSET_BYTES
+        per_request = _MAX_OFFSET_REQUEST_BYTES // offset_bytes
+        for start in range(0, len(offsets), per_request):
+            self._add_to_transaction(topic, offsets[start : start + per_request])
 
     def _add_to_transaction(self, topic: str, offsets: list[TopicPartition]) -> None:
         """Adds offsets of `topic` to the transaction, or raises after the timeout."""
