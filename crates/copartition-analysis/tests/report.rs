@@ -69,6 +69,7 @@ fn open_mixed_topic(keys: &[&str], partition_count: i64) -> TestResult<Box<dyn R
     let column = |name: &str| Some(name.to_string());
     let options = ReadOptions {
         key_field: Some("key".into()),
+        exact_bytes: true,
         partition_field: column("partition"),
         offset_field: column("offset"),
         timestamp_field: column("at"),
@@ -85,7 +86,8 @@ fn open_mixed_topic(keys: &[&str], partition_count: i64) -> TestResult<Box<dyn R
 fn open_lines(keys: &[&str]) -> TestResult<Box<dyn RecordSource>> {
     let text: String = keys.iter().map(|key| format!("{key}\n")).collect();
     let input = Box::new(std::io::Cursor::new(text.into_bytes()));
-    Ok(open(InputFormat::Lines, "keys.txt", input, &ReadOptions::default())?)
+    let options = ReadOptions { exact_bytes: true, ..ReadOptions::default() };
+    Ok(open(InputFormat::Lines, "keys.txt", input, &options)?)
 }
 
 /// Runs `spread` on `keys` with Java's partitioner.

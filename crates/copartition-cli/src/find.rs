@@ -2,7 +2,7 @@
 
 use clap::Args;
 use copartition_analysis::limits::MAX_LISTED_RECORDS;
-use copartition_analysis::records::{RecordFilter, RecordSource};
+use copartition_analysis::records::RecordFilter;
 use copartition_analysis::{AnalysisResult, CsvTable, Find, FindOptions};
 
 use crate::args::{KeyArgs, OutputFormat, PartitionerArg, ReportArgs};
@@ -115,8 +115,8 @@ pub(crate) fn run(args: &FindArgs, output: &mut Output) -> CliResult {
     };
     // The first pass reads the key's own partition, and `--all-partitions` adds the others.
     for is_in_pass in search.read_passes() {
-        topic.select_partitions(is_in_pass);
-        search.read_source(&mut topic, &mut on_new_records)?;
+        topic.select_partitions(&is_in_pass);
+        search.read_source(topic.as_mut(), &mut on_new_records)?;
     }
 
     let coverage = topic.info().coverage();

@@ -2,7 +2,6 @@
 
 use clap::{ArgGroup, Args};
 use copartition_analysis::GroupOptions;
-use copartition_input::find_coordinator;
 
 use crate::args::{FormatArg, KeyDisplayArgs, ReportArgs, parse_partition_count};
 use crate::error::CliResult;
@@ -40,14 +39,26 @@ pub(crate) fn run(args: &GroupArgs, output: &mut Output) -> CliResult {
     let report = ReportArgs::without_list(&args.format, &args.html, &KeyDisplayArgs::default());
     let page = report.html.open()?;
 
-    let coordinator = if args.connection.is_specified() {
-        let properties = args.connection.load_properties(None)?;
-        Some(find_coordinator(&args.name, &properties, args.connection.timeout())?)
-    } else {
-        None
-    };
-    let result = GroupOptions { partitions, coordinator }.run(&args.name);
+    let mut options = GroupOptions { partitions, coordinator: None };
+    if args.connection.is_specified() {
+        add_coordinator(args, &mut options)?;
+    }
+    let result = options.run(&args.name);
     output.print_named_result(&report, page, &result, "", "")
+}
+
+#[cfg(feature = "librdkafka")]
+fn add_coordinator(args: &GroupArgs, options: &mut GroupOptions) -> CliResult<()> {
+    let properties = args.connection.load_properties(None)?;
+    let timeout = args.connection.timeout();
+    options.coordinator =
+        Some(copartition_input::find_coordinator(&args.name, &properties, timeout)?);
+    Ok(())
+}
+
+#[cfg(not(feature = "librdkafka"))]
+fn add_coordinator(_: &GroupArgs, _: &mut GroupOptions) -> CliResult<()> {
+    Err(crate::error::CliError::Message(crate::input::NO_KAFKA_MESSAGE.into()))
 }
 
 const EXAMPLES: &str = r"Examples:

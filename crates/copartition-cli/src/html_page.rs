@@ -4,8 +4,7 @@
 //! crate renders the HTML.
 
 use std::ffi::{OsStr, OsString};
-use std::fs::{self, File};
-use std::hash::{BuildHasher, RandomState};
+use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -13,6 +12,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use clap::{ArgMatches, Args, Command};
 use copartition_analysis::format_timestamp;
 use copartition_analysis::report::Report;
+use tempfile::NamedTempFile;
 
 use crate::error::{CliError, CliResult};
 
@@ -54,15 +54,9 @@ impl HtmlArg {
             return Err(invalid_path("it is not a regular file"));
         }
 
-        // The name is random and not the process id. That id is the same for every run in a
-        // container, so a file left behind by a killed run would block all later runs.
-        let random = RandomState::new().hash_one(0);
-        let temporary_path = path.with_file_name(format!(".copartition-{random:016x}.unfinished"));
         // The trial file is removed at once, so that nothing is left if the command is stopped.
-        create_private_file(&temporary_path)
-            .and_then(|_| fs::remove_file(&temporary_path))
-            .map_err(|error| file_error(typed_path, &error))?;
-        Ok(Some(PageFile { typed_path: typed_path.clone(), path, temporary_path }))
+        create_temporary_file(&path).map_err(|error| file_error(typed_path, &error))?;
+        Ok(Some(PageFile { typed_path: typed_path.clone(), path }))
     }
 }
 
@@ -71,9 +65,6 @@ pub(crate) struct PageFile {
     /// The path as the user typed it, for error messages.
     typed_path: OsString,
     path: PathBuf,
-    /// Where the page is written before it is renamed to `path`. Both are in the same directory,
-    /// because a file can only be renamed within one file system.
-    temporary_path: PathBuf,
 }
 
 impl PageFile {
@@ -83,22 +74,22 @@ impl PageFile {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let now = format_timestamp(i64::try_from(now.as_millis()).unwrap_or(i64::MAX));
         let report = report.with_command(command_line).with_note(format!("Generated at {now}"));
-        self.write_atomically(report.to_html_page().as_bytes()).map_err(|error| {
-            let _ = fs::remove_file(&self.temporary_path);
-            file_error(&self.typed_path, &error)
-        })
+        self.write_atomically(report.to_html_page().as_bytes())
+            .map_err(|error| file_error(&self.typed_path, &error))
     }
 
-    /// Writes `html` to the temporary file, and renames that. The permissions of an existing page
-    /// are kept.
+    /// Writes `html` to a temporary file, and renames that. The permissions of an existing page are
+    /// kept.
     fn write_atomically(&self, html: &[u8]) -> io::Result<()> {
-        let mut file = create_private_file(&self.temporary_path)?;
+        let mut temporary = create_temporary_file(&self.path)?;
+        let file = temporary.as_file_mut();
         if let Ok(existing) = fs::metadata(&self.path) {
             file.set_permissions(existing.permissions())?;
         }
         file.write_all(html)?;
         file.sync_all()?;
-        fs::rename(&self.temporary_path, &self.path)
+        temporary.persist(&self.path)?;
+        Ok(())
     }
 }
 
@@ -146,13 +137,10 @@ pub(crate) fn is_input_file_arg(arg: &clap::Arg) -> bool {
     arg.get_id() != "html" && value_names.any(|name| name == "FILE" || name == "INPUT")
 }
 
-/// Creates a new file. On Unix, only its owner can read it, because a page contains keys.
-fn create_private_file(path: &Path) -> io::Result<File> {
-    let mut options = File::options();
-    options.write(true).create_new(true);
-    #[cfg(unix)]
-    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
-    options.open(path)
+/// Creates a file beside `page`, because a file can only be renamed within one file system. On
+/// Unix, only its owner can read it.
+fn create_temporary_file(page: &Path) -> io::Result<NamedTempFile> {
+    NamedTempFile::with_prefix_in(".copartition-", page.parent().unwrap_or(Path::new(".")))
 }
 
 fn file_error(path: &OsStr, error: &io::Error) -> CliError {

@@ -32,7 +32,11 @@ use self::file::files_only_error;
 pub(crate) use self::file::{FileArgs, ReadRequirements};
 pub(crate) use self::file_names::describe_files;
 pub(crate) use self::interrupt::ctrl_c_flag;
-pub(crate) use self::live::{BrokerArgs, ConnectionArgs, print_ignored_properties};
+#[cfg(not(feature = "librdkafka"))]
+pub(crate) use self::live::NO_KAFKA_MESSAGE;
+#[cfg(feature = "librdkafka")]
+pub(crate) use self::live::print_ignored_properties;
+pub(crate) use self::live::{BrokerArgs, ConnectionArgs};
 use self::live::{LiveTopic, LiveTopicArgs};
 pub(crate) use self::multiple::MultipleInputArgs;
 pub(crate) use self::properties::{has_default_broker, read_properties};
@@ -153,13 +157,12 @@ impl InputArgs {
 
     /// Returns whether `-o -N` is set, which cuts all partitions to the same length.
     pub(crate) fn reads_last_offsets(&self) -> bool {
-        self.live.broker.last_offsets().is_some()
+        self.live.broker.reads_last_offsets()
     }
 
     /// Returns the memory limit for keys, in bytes.
     pub(crate) fn key_memory(&self) -> usize {
-        let live_topic_count = usize::from(self.live.is_specified());
-        self.selection.key_memory(live_topic_count)
+        self.selection.key_memory(self.live.is_specified())
     }
 
     /// Returns the value of `--key-memory`, for a command that has its own default.
@@ -211,7 +214,7 @@ pub(crate) struct OpenInput<'a> {
     purpose: ReadPurpose,
     filter: RecordFilter,
     /// The connected topic, or `None` if the input is files.
-    topic: Option<LiveTopic>,
+    topic: Option<Box<dyn LiveTopic>>,
 }
 
 impl OpenInput<'_> {
@@ -258,7 +261,7 @@ impl OpenInput<'_> {
             })
         };
         if let Some(mut topic) = self.topic {
-            consume_filtered(&mut topic)?;
+            consume_filtered(topic.as_mut())?;
             return Ok(ReadSummary { coverage, skip_log, context: topic.fetch_context() });
         }
 
@@ -266,6 +269,7 @@ impl OpenInput<'_> {
             purpose: self.purpose,
             partition_count: Some(self.partition_count),
             label: self.label,
+            filter,
         };
         // Some dumps name their topic. All files that do must name the same one.
         let mut first_topic: Option<String> = None;

@@ -22,6 +22,11 @@
 //! - To **redact** is to hide sensitive text. Recognized passwords are always redacted, and keys
 //!   are redacted with `--redact`.
 
+#![cfg_attr(
+    not(feature = "librdkafka"),
+    allow(dead_code, reason = "the flags for live topics are parsed, but not used")
+)]
+
 mod args;
 mod check_config;
 mod choose_key;
@@ -134,11 +139,9 @@ fn dispatch(command: &Command, output: &mut Output) -> CliResult {
         Command::Key(args) => key_forms::run(args, output),
         Command::Place(args) => place::run(args, output),
         Command::Spread(args) => spread::run(args, output),
-        Command::Scan(args) => scan::run(args, output),
         Command::Identify(args) => identify::run(args, output),
         Command::SplitKeys(args) => split_keys::run(args, output),
         Command::Verify(args) => verify::run(args, output),
-        Command::Watch(args) => watch::run(args, output),
         Command::KeysFor(args) => keys_for::run(args, output),
         Command::ProbeKeys(args) => keys_for::run_probe_keys(args, output),
         Command::Compare(args) => compare::run(args, output),
@@ -149,6 +152,14 @@ fn dispatch(command: &Command, output: &mut Output) -> CliResult {
         Command::Settings(args) => settings::run(args, output),
         Command::CheckConfig(args) => check_config::run(args, output),
         Command::Find(args) => find::run(args, output),
+        #[cfg(feature = "librdkafka")]
+        Command::Scan(args) => scan::run(args, output),
+        #[cfg(feature = "librdkafka")]
+        Command::Watch(args) => watch::run(args, output),
+        #[cfg(not(feature = "librdkafka"))]
+        Command::Scan(_) | Command::Watch(_) => {
+            Err(CliError::Message(input::NO_KAFKA_MESSAGE.into()))
+        }
         Command::Completions(args) => completions::run(args, parser(), output),
         Command::Man(args) => man::run(args, parser(), output),
     }

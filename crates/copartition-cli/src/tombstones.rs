@@ -3,7 +3,7 @@
 
 use std::process::ExitCode;
 
-use copartition_analysis::records::{Batch, RecordFilter, RecordSource};
+use copartition_analysis::records::{Batch, RecordFilter};
 use copartition_analysis::{RowSink, key_hex};
 use serde::Serialize;
 

@@ -38,7 +38,8 @@ pub(crate) struct WhereArgs {
     /// When reading keys from stdin, treat a line with this text as a null key
     #[arg(long, value_name = "TOKEN")]
     pub(crate) null_token: Option<OsString>,
-    /// When reading keys from stdin, keep carriage returns and a byte order mark in the keys
+    /// When reading keys from stdin, accept binary keys, and keep carriage returns and a byte order
+    /// mark in them
     #[arg(long)]
     exact_bytes: bool,
     /// The number of partitions in the topic

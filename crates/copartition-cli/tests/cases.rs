@@ -66,6 +66,10 @@ fn should_run(case: &str) -> bool {
     if case.contains("\nSlow: ") && !is_full_run() {
         return false;
     }
+    // With librdkafka, these cases would connect to brokers that they have not started.
+    if case.contains("this build cannot connect to a broker") && cfg!(feature = "librdkafka") {
+        return false;
+    }
     if case.contains("\nLinux only: ") {
         return cfg!(target_os = "linux");
     }

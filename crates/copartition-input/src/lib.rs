@@ -4,9 +4,9 @@
 //! - `formats/` reads files and streams. [`detect()`] finds an input's format and returns a
 //!   [`RecordSource`](copartition_analysis::records::RecordSource), which every topic analysis
 //!   function can read. [`ReadOptions`] holds what the user has specified.
-//! - `topic/` reads live topics through librdkafka. [`TopicReader`] reads one topic up to its end,
-//!   [`MultiTopicSampler`] samples many topics, and [`TopicFollower`] follows topics as they grow.
-//!   None of them joins a consumer group or writes anything.
+//! - `topic/` reads live topics, and needs the feature `librdkafka`. `TopicReader` reads one topic
+//!   up to its end, `MultiTopicSampler` samples many topics, and `TopicFollower` follows topics as
+//!   they grow. None of them joins a consumer group or writes anything.
 //! - `schemas/` has [`KeySchemas`], which encodes and decodes Avro, Protobuf and JSON Schema keys.
 //! - `config/` has [`read_settings`], which lists the settings of a configuration file.
 //!
@@ -41,6 +41,7 @@
 mod config;
 mod formats;
 mod schemas;
+#[cfg(feature = "librdkafka")]
 mod topic;
 
 pub use config::{parse_settings, read_settings};
@@ -50,7 +51,11 @@ pub use formats::{
     open, open_parquet,
 };
 pub use schemas::{KeySchemas, SchemaSelector, split_credentials};
+#[cfg(feature = "librdkafka")]
 pub use topic::{
     FailedTopic, FollowRequest, FollowedTopic, MultiTopicSampler, OffsetRange, SampleRequest,
     TopicFollower, TopicReader, TopicRequest, TopicSample, find_coordinator,
 };
+
+/// The advice if the records have more labels than `--by` can tell apart.
+const FEWER_LABELS_HINT: &str = "read a shorter period with --since, or use another --by";

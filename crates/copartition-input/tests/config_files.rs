@@ -33,7 +33,7 @@ fn each_syntax_gives_the_same_settings_under_any_name_and_encoding() {
         let latin1 = text.chars().map(|character| character as u8).collect();
         let with_bom = format!("\u{feff}{text}");
         let utf16_le = with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let utf16_be = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        let utf16_be = with_bom.encode_utf16().flat_map(u16::to_be_bytes).collect();
         let texts = [text.into(), text.replace('\n', "\r"), text.replace('\n', "\r\n"), with_bom];
         for bytes in texts.map(String::into_bytes).into_iter().chain([latin1, utf16_le, utf16_be]) {
             for name in [name, "stdin"] {
@@ -44,6 +44,36 @@ fn each_syntax_gives_the_same_settings_under_any_name_and_encoding() {
                 );
             }
         }
+    }
+}
+
+#[test]
+fn a_value_in_latin_1_is_refused_with_its_line_but_a_comment_after_it_is_not() {
+    let files: [(&str, &[u8]); 5] = [
+        ("a.properties", b"# caf\xe9\npassword=caf\xe9\n"),
+        ("a.json", b"{\n\"password\": \"caf\xe9\"}\n"),
+        ("a.yml", b"a:\n  password: caf\xe9\n"),
+        ("a.toml", b"[a]\npassword = 'caf\xe9'\n"),
+        (".env", b"A=1\nPASSWORD=caf\xe9\n"),
+    ];
+    for (name, bytes) in files {
+        let error = parse_settings(name, bytes).err().map(|error| error.to_string());
+        let expected = format!("{name}:2: the line is not UTF-8 text: save the file as UTF-8");
+        assert_eq!(error, Some(expected));
+    }
+    assert_eq!(parse_to_lines("a.yml", b"a: 1 # caf\xe9\n"), ["a=1"]);
+}
+
+#[test]
+fn utf_16_without_a_mark_and_utf_32_are_refused() {
+    let text = "partitioner=murmur2\n";
+    let utf16_le: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let utf16_be = text.encode_utf16().flat_map(u16::to_be_bytes).collect();
+    let utf32 =
+        format!("\u{feff}{text}").chars().flat_map(|c| u32::from(c).to_le_bytes()).collect();
+    for bytes in [utf16_le, utf16_be, utf32] {
+        let error = parse_settings("a.properties", &bytes).err().map(|error| error.to_string());
+        assert!(error.is_some_and(|error| error.ends_with("save it as UTF-8")), "{bytes:?}");
     }
 }
 

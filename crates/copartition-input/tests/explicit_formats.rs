@@ -8,7 +8,7 @@ use copartition::key::KeyFormat;
 use copartition_analysis::limits::DEFAULT_KEY_MEMORY;
 use copartition_analysis::records::{Batch, RecordFilter};
 use copartition_analysis::{KeyDisplay, ObservedTopic, SimulatedAssigner, SpreadCounter};
-use copartition_input::{InputFormat, ReadOptions, open};
+use copartition_input::{InputFormat, KeyField, ReadOptions, open};
 
 use crate::common::ChunkedReader;
 
@@ -78,8 +78,8 @@ fn a_blank_line_is_an_empty_key_and_the_last_line_needs_no_line_ending() {
 }
 
 #[test]
-fn keys_that_are_not_utf_8_keep_their_bytes() {
-    let options = ReadOptions::default();
+fn exact_keys_that_are_not_utf_8_keep_their_bytes() {
+    let options = ReadOptions { exact_bytes: true, ..ReadOptions::default() };
     let keys = read_keys(InputFormat::Lines, b"\xff\0\n\xff\xfe\0\n\xc3\n", &options);
     assert_eq!(keys, Ok(non_null(&[b"\xff\0", b"\xff\xfe\0", b"\xc3"])));
 }
@@ -122,7 +122,7 @@ fn spaces_and_blank_lines_at_the_end_are_kept_with_a_warning()
 
 #[test]
 fn every_chunk_size_gives_the_same_records() -> Result<(), String> {
-    let lines = b"user-1\n\nuser-2\r\n\xff\nlast";
+    let lines = b"user-1\n\nuser-2\r\n\xc3\xa9\nlast";
     let csv = b"\xef\xbb\xbfkey,weight\r\nuser-1,1\n\r\n,2\n\"a,\"\"\r\nb\",3\r\n\"c\",4";
     let ndjson = b"\xef\xbb\xbf{\"key\":\"user-1\"}\n\n{\"key\":null}\r\n{\"key\":\"\\u00e9\"}";
     let inputs: [(InputFormat, &[u8], ReadOptions); 3] = [
@@ -182,7 +182,11 @@ fn line_numbers_stay_correct_across_many_batches() -> Result<(), String> {
 fn csv_reads_the_named_columns_as_bytes() {
     let input = b"n,key,p\r\n3,\xff,1\r\n4,,\r\n\r\n5,\"a\nb\",0\r\n6,z,2\r\n";
     assert_eq!(
-        read(InputFormat::Csv, input, &with_fields("key", Some("p"), Some("n"))),
+        read(
+            InputFormat::Csv,
+            input,
+            &ReadOptions { exact_bytes: true, ..with_fields("key", Some("p"), Some("n")) }
+        ),
         Ok(vec![
             (Some(b"\xff".to_vec()), Some(1), 3, 2),
             (Some(vec![]), None, 4, 3),
@@ -498,24 +502,58 @@ fn a_byte_order_mark_is_removed_from_csv_and_json() {
 }
 
 #[test]
-fn utf_16_is_read_with_and_without_a_byte_order_mark() {
-    for bom in ["\u{feff}", ""] {
-        for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
-            let text = format!("{bom}k\r\né😀\r\n");
-            let input: Vec<u8> = text.encode_utf16().flat_map(to_bytes).collect();
-            for chunk_size in [1, 3, usize::MAX] {
-                let read = read_in_chunks(
-                    InputFormat::Csv,
-                    &input,
-                    &with_fields("k", None, None),
-                    chunk_size,
-                );
-                assert_eq!(read, Ok(vec![(Some("é😀".into()), None, 1, 2)]));
-            }
+fn utf_16_is_read_if_it_has_a_byte_order_mark() {
+    let options = with_fields("k", None, None);
+    for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+        let input: Vec<u8> = "\u{feff}k\r\né😀\r\n".encode_utf16().flat_map(to_bytes).collect();
+        for chunk_size in [1, 3, usize::MAX] {
+            let read = read_in_chunks(InputFormat::Csv, &input, &options, chunk_size);
+            assert_eq!(read, Ok(vec![(Some("é😀".into()), None, 1, 2)]));
         }
     }
-    let truncated = read_keys(InputFormat::Lines, b"\xff\xfek\0\n", &ReadOptions::default());
-    assert_eq!(truncated, Err("in: the UTF-16 text is truncated".into()));
+}
+
+#[test]
+fn utf_16_that_is_cut_or_damaged_is_an_error() {
+    let read = |input: &[u8]| read_keys(InputFormat::Lines, input, &ReadOptions::default());
+    assert_eq!(read(b"\xff\xfe"), Ok(Vec::new()));
+    for cut in [&b"\xff\xfek\0\n"[..], b"\xff\xfek\0\x3d\xd8"] {
+        assert_eq!(read(cut), Err("in: the UTF-16 text is truncated".into()));
+    }
+    let damaged = read(b"\xff\xfek\0\n\0\x3d\xd8\n\0");
+    assert!(damaged.is_err_and(|error| error.starts_with("in:2: the UTF-16 text is damaged")));
+}
+
+#[test]
+fn a_key_that_is_not_utf_8_text_is_refused_on_any_line_unless_its_bytes_are_exact() {
+    let joined = KeyField::Joined(vec!["k".into(), "k".into()], ":".into());
+    let inputs = [
+        (InputFormat::Lines, None, "a\n", "", "\n"),
+        (InputFormat::Csv, Some("k".into()), "k\n", "", "\n"),
+        (InputFormat::Csv, Some(joined), "k\n", "", "\n"),
+        (InputFormat::Ndjson, Some("k".into()), "{\"k\":\"a\"}\n", "{\"k\":\"", "\"}\n"),
+    ];
+    for (format, key_field, first_line, before, after) in inputs {
+        for (key, line) in [(&b"K\xf6ln"[..], 2), (b"K\xf6ln", 50_000), (b"a\0b", 50_000)] {
+            // JSON cannot have a NUL that is not escaped.
+            if format == InputFormat::Ndjson && key.contains(&0) {
+                continue;
+            }
+            let text = format!(
+                "{first_line}{}{before}",
+                format!("{before}user-1{after}").repeat(line - 2)
+            );
+            let input = [text.as_bytes(), key, after.as_bytes()].concat();
+            let options = ReadOptions { key_field: key_field.clone(), ..ReadOptions::default() };
+            let error = read_keys(format, &input, &options).err().unwrap_or_default();
+            assert!(error.starts_with(&format!("in:{line}: the key ")), "{error}");
+            assert!(error.contains("save the file as UTF-8"), "{error}");
+
+            let exact = read_keys(format, &input, &ReadOptions { exact_bytes: true, ..options });
+            let last_key = exact.ok().and_then(|mut keys| keys.pop().flatten());
+            assert!(last_key.is_some_and(|last| last.ends_with(key)), "{format:?}");
+        }
+    }
 }
 
 #[test]

@@ -773,27 +773,18 @@ fn a_line_of_100_megabytes_is_rejected_and_a_key_of_1_megabyte_is_read() -> Resu
 }
 
 #[test]
-fn garbage_is_rejected_by_every_format_except_lines() {
+fn garbage_is_rejected_by_every_format() {
     let garbage: Vec<u8> =
         (0..10_000_u32).map(|index| (index.wrapping_mul(2_654_435_761) >> 13) as u8).collect();
     let with_key_field = ReadOptions { key_field: Some("k".into()), ..ReadOptions::default() };
-    let mut rejected = 0;
     for format in InputFormat::ALL {
         let options = match format {
             InputFormat::Csv | InputFormat::Tsv | InputFormat::Ndjson => &with_key_field,
             _ => &ReadOptions::default(),
         };
-        let result = read(format, &garbage, options);
-        match format {
-            InputFormat::Lines => assert!(result.is_ok()),
-            _ => {
-                let error = result.err().unwrap_or_default();
-                assert!(error.starts_with("in:"), "{format:?}: {error}");
-                rejected += 1;
-            }
-        }
+        let error = read(format, &garbage, options).err().unwrap_or_default();
+        assert!(error.starts_with("in:"), "{format:?}: {error}");
     }
-    assert_eq!(rejected, InputFormat::ALL.len() - 1);
 }
 
 const NO_TAB_ERROR: &str = "the line has no tab between a key and a value, so it is not a record \
@@ -994,6 +985,25 @@ mod parquet {
         };
         assert!(error.contains("values longer than 4096 bytes add up to more than"), "{error}");
         Ok(())
+    }
+
+    #[test]
+    fn a_page_above_256_mib_is_refused_from_its_header() -> Result<()> {
+        // These varints are the sizes 2^28 and 2^28 + 1 in zigzag encoding.
+        let sizes = [([0x80, 0x80, 0x80, 0x80, 2], false), ([0x82, 0x80, 0x80, 0x80, 2], true)];
+        let changed = std::env::temp_dir().join(format!("copartition-size-{}", std::process::id()));
+        for (size, is_refused) in sizes {
+            // The first page's size starts at byte 7. The rest of its header does not matter here.
+            let mut bytes = fs::read(path("none"))?;
+            bytes.splice(7..12, size);
+            fs::write(&changed, bytes)?;
+            let error =
+                read(&changed.to_string_lossy(), &with_key("key")).err().unwrap_or_default();
+            let expected = "a page has 268435457 bytes, and the limit is 268435456";
+            assert_eq!(error.contains("the limit is"), is_refused, "{error}");
+            assert_eq!(error.contains(expected), is_refused, "{error}");
+        }
+        Ok(fs::remove_file(changed)?)
     }
 
     #[test]

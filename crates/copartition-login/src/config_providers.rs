@@ -108,7 +108,9 @@ impl Reference<'_> {
             FILE_PROVIDER => read_property(path, name),
             DIRECTORY_PROVIDER => {
                 let bytes = read_file(&Path::new(path).join(name))?;
-                Ok(String::from_utf8_lossy(&bytes).into())
+                // As in Java, the whole content is the value, with any line ending.
+                String::from_utf8(bytes)
+                    .map_err(|_| format!("{path}/{name} is not UTF-8 text: save it as UTF-8"))
             }
             ENVIRONMENT_PROVIDER => std::env::var(name)
                 .map_err(|_| format!("the environment variable {name} is not set")),
@@ -123,7 +125,8 @@ impl Reference<'_> {
 
 /// Returns the last value of the property `name` in the Java properties file at `path`.
 fn read_property(path: &str, name: &str) -> Result<String, String> {
-    let text = text_file::decode(&read_file(Path::new(path))?);
+    let bytes = read_file(Path::new(path))?;
+    let text = text_file::decode_strictly(path, &bytes).map_err(|error| error.to_string())?;
     let properties = parse_java(path, &text).map_err(|error| error.to_string())?;
     match properties.into_iter().rfind(|(property_name, _)| property_name == name) {
         Some((_, value)) => Ok(value),

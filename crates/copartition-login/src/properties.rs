@@ -141,10 +141,11 @@ impl Properties {
     ///
     /// # Errors
     ///
-    /// The file has more than [`MAX_SETTINGS`](copartition_message::MAX_SETTINGS) settings, or the
-    /// line of an [essential](Property::is_essential) setting contains further settings.
+    /// The file has more than [`MAX_SETTINGS`](copartition_message::MAX_SETTINGS) settings, a
+    /// setting is not UTF-8, or the line of an [essential](Property::is_essential) setting contains
+    /// further settings.
     pub fn add_file(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), Error> {
-        let lines = parse_lines(file_name, &text_file::decode(bytes))?;
+        let lines = parse_lines(file_name, &text_file::decode_strictly(file_name, bytes)?)?;
         for LogicalLine { number, name_and_value } in lines {
             let (name, value) = match name_and_value {
                 Some((name, value)) if !may_be_base64_fragment(&name, &value) => (name, value),

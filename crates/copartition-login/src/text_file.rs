@@ -1,4 +1,4 @@
-//! Reads a small configuration file, and decodes it from UTF-8, UTF-16 or Latin-1.
+//! Reads a small file, such as a configuration, a schema or a certificate, and decodes its text.
 
 use std::ffi::OsStr;
 use std::fs::File;
@@ -8,6 +8,9 @@ use copartition_message::Error;
 
 /// The size limit of a configuration file or key store. It leaves room for embedded certificates.
 pub const MAX_FILE_BYTES: usize = 4 << 20;
+
+/// What a comment line starts with, in any syntax of configuration files.
+const COMMENT_STARTS: [&str; 4] = ["#", "!", ";", "//"];
 
 /// Reads a whole file.
 ///
@@ -28,31 +31,51 @@ pub fn read_bytes(path: &OsStr) -> Result<Vec<u8>, Error> {
     Ok(bytes)
 }
 
-/// Decodes UTF-16 or UTF-8, removes a byte order mark, and converts all line endings to `\n`.
-///
-/// UTF-16 is recognized by its byte order mark, or by a first character in ASCII. Bytes that are
-/// not valid UTF-8 are decoded as Latin-1, the encoding in which Java reads properties files.
+/// Decodes UTF-8, or UTF-16 with a byte order mark, and converts all line endings to `\n`. Invalid
+/// bytes become U+FFFD.
 pub fn decode(bytes: &[u8]) -> String {
-    let text = match bytes {
-        [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => decode_utf16(bytes, u16::from_le_bytes),
-        [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => decode_utf16(bytes, u16::from_be_bytes),
-        _ => decode_utf8_or_latin1(bytes),
-    };
-    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+    let (text, _encoding, _has_errors) = encoding_rs::UTF_8.decode(bytes);
+    text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Decodes UTF-16 in the byte order of `to_code_unit`.
-fn decode_utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> String {
-    let (byte_pairs, _odd_byte) = bytes.as_chunks();
-    let code_units: Vec<u16> = byte_pairs.iter().copied().map(to_code_unit).collect();
-    String::from_utf16_lossy(&code_units)
-}
-
-fn decode_utf8_or_latin1(bytes: &[u8]) -> String {
-    let mut text = String::new();
-    for chunk in bytes.utf8_chunks() {
-        text.push_str(chunk.valid());
-        text.extend(chunk.invalid().iter().copied().map(char::from));
+/// Decodes a file like [`decode`], and checks that it is text.
+///
+/// # Errors
+///
+/// The text has a NUL, as UTF-32 and UTF-16 without a byte order mark have.
+pub fn decode_file(file_name: &str, bytes: &[u8]) -> Result<String, Error> {
+    let text = decode(bytes);
+    if text.contains('\0') {
+        let message = "the file has NUL bytes, as in UTF-16 without a byte order mark or in \
+            UTF-32: save it as UTF-8";
+        return Err(Error::in_source(file_name, message));
     }
-    text
+    Ok(text)
+}
+
+/// Checks that only comment lines have lost characters in [`decode`].
+///
+/// # Errors
+///
+/// Another line has U+FFFD. The error has its number but not its text, which may be a password.
+pub fn require_decoded_lines(file_name: &str, text: &str) -> Result<(), Error> {
+    for (number, line) in (1..).zip(text.lines()) {
+        let is_comment = COMMENT_STARTS.iter().any(|start| line.trim_start().starts_with(start));
+        if !is_comment && line.contains(char::REPLACEMENT_CHARACTER) {
+            let message = "the line is not UTF-8 text: save the file as UTF-8";
+            return Err(Error::at_line(file_name, number, message));
+        }
+    }
+    Ok(())
+}
+
+/// Decodes a file whose comments are whole lines, such as Java's properties or JSON.
+///
+/// # Errors
+///
+/// Fails in the cases of [`decode_file`] and [`require_decoded_lines`].
+pub fn decode_strictly(file_name: &str, bytes: &[u8]) -> Result<String, Error> {
+    let text = decode_file(file_name, bytes)?;
+    require_decoded_lines(file_name, &text)?;
+    Ok(text)
 }

@@ -17,7 +17,7 @@ use crate::process::{run, run_tests};
 use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
-use crate::{go, maven, python, tools};
+use crate::{cli, go, maven, python, tools};
 
 /// The tests that also run on kafka-python 2.
 const KAFKA_PYTHON_TESTS: &str = "tests/interop/broker/plain_clients/test_kafka_python.py";
@@ -58,7 +58,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
         ("oldest-clients", oldest_clients, RECIPE_TESTS),
     ];
 
-    let mut passed = 0;
+    let mut passed = failures.record(cli::test_live_topic_units(workspace)).unwrap_or(0);
     for (name, requirements, tests) in environments {
         let directory = format!("tools/broker-{name}");
         let python = virtualenv::create(workspace, &directory, &interpreter, &requirements)?;

@@ -41,12 +41,25 @@ pub fn stage_minimal(workspace: &Workspace) -> Result {
 
 /// Stages the CLI with librdkafka, so that it can read live topics.
 pub fn stage_with_kafka(workspace: &Workspace) -> Result {
-    let link_options = prebuilt_librdkafka_options(workspace)?;
+    let options = kafka_options(workspace)?;
+    stage_with_options(workspace, &options.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+/// Runs the unit tests of the code for live topics, which plain `cargo test` does not compile.
+/// Returns how many passed.
+pub fn test_live_topic_units(workspace: &Workspace) -> Result<usize> {
+    let mut cargo = workspace.cargo();
+    cargo.args(["test", "--lib", "--package=copartition-cli", "--package=copartition-input"]);
+    run_tests(cargo.args(kafka_options(workspace)?).args(["--", "topic::", "watch::"]))
+}
+
+/// Returns the cargo options that build the CLI with librdkafka.
+fn kafka_options(workspace: &Workspace) -> Result<Vec<String>> {
+    let mut options = prebuilt_librdkafka_options(workspace)?;
     // If there is no prebuilt librdkafka, the `kafka` feature compiles it from source.
-    let feature = if link_options.is_empty() { "kafka" } else { "librdkafka" };
-    let mut options = vec!["--features", feature];
-    options.extend(link_options.iter().map(String::as_str));
-    stage_with_options(workspace, &options)
+    let feature = if options.is_empty() { "kafka" } else { "librdkafka" };
+    options.push(format!("--features=copartition-cli/{feature}"));
+    Ok(options)
 }
 
 /// Builds the CLI with additional cargo options, and installs it into `target/stage/`.

@@ -25,7 +25,7 @@ const ALLOWED_DIRECT_DEPENDENCIES: [(&str, &[&str]); 4] = [
 /// our own. Every crate makes the installation slower.
 const MAX_CRATE_COUNTS: [(&str, usize); 5] = [
     ("--package copartition-capi", 12),
-    ("--package copartition-python", 126),
+    ("--package copartition-python", 132),
     ("--package copartition-python --no-default-features", 38),
     ("--package copartition-node", 67),
     ("--package copartition-node --no-default-features", 42),

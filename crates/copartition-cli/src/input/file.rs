@@ -12,7 +12,7 @@ use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 use copartition_analysis::ErrorKind;
 use copartition_analysis::KeyOrigin;
-use copartition_analysis::records::{KEY_SEPARATOR, LabelSource, RecordSource};
+use copartition_analysis::records::{KEY_SEPARATOR, LabelSource, RecordFilter, RecordSource};
 use copartition_analysis::report::shell_quote_option;
 use copartition_input::{
     DateOrder, DetectedInput, InputFormat, KeyField, PipeReader, ReadOptions, ReadPurpose, detect,
@@ -32,6 +32,8 @@ pub(crate) struct ReadRequirements {
     pub(crate) partition_count: Option<PartitionCount>,
     /// What `identify --by` groups the records by.
     pub(crate) label: Option<LabelSource>,
+    /// The filter that the command applies to the records.
+    pub(crate) filter: RecordFilter,
 }
 
 /// The flags that say how to read records from files.
@@ -82,8 +84,9 @@ pub(crate) struct FileArgs {
     /// or the encoding of the tool that wrote the dump]
     #[arg(long, value_name = "FORMAT", value_parser = key_format_parser())]
     pub(super) key_format: Option<KeyFormat>,
-    /// Hash keys exactly as they are in the file, even if the dump tool seems to have changed them.
-    /// In a list of keys, this keeps carriage returns and the byte order mark
+    /// Hash keys exactly as they are in the file, even if they are not UTF-8 text, or if the dump
+    /// tool seems to have changed them. In a list of keys, this keeps carriage returns and the byte
+    /// order mark
     #[arg(long)]
     exact_bytes: bool,
     /// Whether to read every field as a candidate key, as `choose-key` does.
@@ -246,6 +249,7 @@ impl FileArgs {
             timestamp_field: self.timestamp_field.clone(),
             value_field: self.value_field.clone(),
             group_by: requirements.label.clone(),
+            filter: requirements.filter,
             null_token: self.null_token.as_ref().map(|token| token.as_encoded_bytes().to_vec()),
             key_format: self.key_format.unwrap_or_default(),
             is_key_format_explicit: self.key_format.is_some(),

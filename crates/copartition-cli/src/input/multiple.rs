@@ -96,11 +96,11 @@ impl PartitionCounts {
 }
 
 impl MultipleInputArgs {
-    /// Returns the memory limit for the keys of each input, in bytes.
+    /// Returns the memory limit for the keys of each input, in bytes. The inputs get equal shares.
     pub(crate) fn key_memory(&self) -> usize {
         let specs = self.parse_specs().unwrap_or_default();
-        let live_topics = specs.iter().filter(|spec| matches!(spec, InputSpec::Topic { .. }));
-        self.selection.key_memory(live_topics.count())
+        let has_live_topic = specs.iter().any(|spec| matches!(spec, InputSpec::Topic { .. }));
+        self.selection.key_memory(has_live_topic) / specs.len().max(1)
     }
 
     /// Prints that the keys of the input `name` exceeded the memory limit.
@@ -246,7 +246,7 @@ impl MultipleInputArgs {
             full_name,
             cli_arguments: arguments.join(" "),
             partition_count: explicit_count.unwrap_or(live_topic.partition_count()),
-            source: InputSource::Topic(Box::new(live_topic)),
+            source: InputSource::Topic(live_topic),
             filter,
         })
     }
@@ -277,7 +277,7 @@ pub(crate) struct ComparedInput<'a> {
 
 enum InputSource<'a> {
     File(&'a OsString, &'a FileArgs),
-    Topic(Box<LiveTopic>),
+    Topic(Box<dyn LiveTopic>),
 }
 
 impl ComparedInput<'_> {
@@ -296,6 +296,7 @@ impl ComparedInput<'_> {
             purpose: ReadPurpose::KeysAndPartitions,
             partition_count: Some(self.partition_count),
             label: None,
+            filter: self.filter,
         };
         let filter = self.filter;
         let mut consume_filtered =

@@ -47,19 +47,13 @@ impl SelectionArgs {
         }
     }
 
-    /// Returns the memory limit for the keys of each input, in bytes.
-    ///
-    /// Without `--key-memory`, a command that reads live topics divides [`LIVE_KEY_MEMORY`] among
-    /// them, rounded down to a multiple of 1 MiB but at least that much.
-    pub(super) fn key_memory(&self, live_topic_count: usize) -> usize {
-        if let Some(size) = self.key_memory {
-            return size.bytes;
+    /// Returns the memory limit for the keys of all inputs together, in bytes.
+    pub(super) fn key_memory(&self, has_live_topic: bool) -> usize {
+        match self.key_memory {
+            Some(size) => size.bytes,
+            None if has_live_topic => LIVE_KEY_MEMORY,
+            None => DEFAULT_KEY_MEMORY,
         }
-        if live_topic_count == 0 {
-            return DEFAULT_KEY_MEMORY;
-        }
-        let mib_per_topic = LIVE_KEY_MEMORY / MIB / live_topic_count;
-        mib_per_topic.max(1) * MIB
     }
 
     /// Converts the flags to a filter. An age such as `1h` is measured from the current time.
@@ -87,7 +81,7 @@ impl SelectionArgs {
 
 /// Prints that the keys of the input `name` needed more than `key_memory` bytes.
 pub(super) fn print_memory_limit_note(name: &str, key_memory: usize) {
-    let limit = if key_memory.is_multiple_of(MIB) {
+    let limit = if key_memory >= MIB {
         format!("{} MiB", key_memory / MIB)
     } else {
         format!("{key_memory} bytes")

@@ -1,13 +1,13 @@
 //! Serves the totals of `copartition watch` to Prometheus, at the address of `--listen`.
 //!
 //! The HTTP server is written by hand, because it has only one route and must limit the size and
-//! the duration of a request. It handles one request at a time.
+//! the duration of a request. A fixed number of threads handle the requests.
 
 use std::fmt;
 use std::io::{self, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::thread::spawn;
+use std::thread;
 use std::time::{Duration, Instant};
 
 use copartition_analysis::WatchTotals;
@@ -28,7 +28,12 @@ const MAX_REQUEST_BYTES: usize = 8192;
 /// keeps a slow client from blocking the others.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The latest values of all topics. The watch loop updates them, and the server's thread reads
+/// The number of connections that are served at the same time. Further ones wait.
+const SERVER_THREADS: usize = 16;
+/// The stack size of each of those threads. It is small because it counts against `ulimit -v`.
+const THREAD_STACK_BYTES: usize = 256 << 10;
+
+/// The latest values of all topics. The watch loop updates them, and the server's threads read
 /// them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Metrics(Arc<Mutex<Vec<TopicSnapshot>>>);
@@ -45,19 +50,26 @@ struct TopicSnapshot {
 }
 
 impl Metrics {
-    /// Starts the HTTP server on a new thread, which runs until the process exits.
+    /// Starts the HTTP server on new threads, which run until the process exits.
     pub(super) fn serve(address: SocketAddr) -> CliResult<Self> {
-        let listener = TcpListener::bind(address)
-            .map_err(|error| CliError::Message(format!("cannot listen on {address}: {error}")))?;
+        let to_error = |error| CliError::Message(format!("cannot listen on {address}: {error}"));
+        let listener = TcpListener::bind(address).map_err(to_error)?;
         let metrics = Self::default();
         let mut registry = Registry::with_prefix("copartition");
         registry.register_collector(Box::new(metrics.clone()));
-        spawn(move || {
-            for mut stream in listener.incoming().flatten() {
-                // An error affects only this client, which may have disconnected.
-                let _ = handle_request(&mut stream, &registry);
-            }
-        });
+
+        let server = Arc::new((listener, registry));
+        for _ in 0..SERVER_THREADS {
+            let server = Arc::clone(&server);
+            let serve = move || {
+                let (listener, registry) = &*server;
+                for mut stream in listener.incoming().flatten() {
+                    // An error affects only this client, which may have disconnected.
+                    let _ = handle_request(&mut stream, registry);
+                }
+            };
+            thread::Builder::new().stack_size(THREAD_STACK_BYTES).spawn(serve).map_err(to_error)?;
+        }
         Ok(metrics)
     }
 
@@ -78,7 +90,9 @@ impl Metrics {
 /// Reads one request, and responds to it. The caller then closes the connection.
 fn handle_request(stream: &mut TcpStream, registry: &Registry) -> io::Result<()> {
     let Some(head) = read_request_head(stream)? else { return Ok(()) };
-    let (status, body) = if head.starts_with(b"GET /metrics ") {
+    let mut words = head.split(|byte| b" ?".contains(byte));
+    let (method, path) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let (status, body) = if matches!(method, b"GET" | b"HEAD") && path == b"/metrics" {
         let mut body = String::new();
         encode(&mut body, registry).map_err(io::Error::other)?;
         ("200 OK", body)
@@ -87,6 +101,7 @@ fn handle_request(stream: &mut TcpStream, registry: &Registry) -> io::Result<()>
     };
 
     let length = body.len();
+    let body = if method == b"HEAD" { "" } else { &body };
     let response = format!(
         "HTTP/1.1 {status}\r\n\
          Content-Type: application/openmetrics-text; version=1.0.0; charset=utf-8\r\n\

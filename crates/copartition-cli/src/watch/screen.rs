@@ -3,23 +3,14 @@
 
 use std::io::{self, IsTerminal};
 
-use clap::ValueEnum;
 use copartition_analysis::report::Report;
 use copartition_analysis::{WatchFinding, WatchedTopic, watch_status_report};
 
+use super::WatchFormat;
 use super::topic::TopicState;
 use crate::error::CliResult;
 use crate::input::ConnectionArgs;
 use crate::output::Output;
-
-/// The values of `watch --format`, which offers only formats that can be streamed without end.
-#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum WatchFormat {
-    /// Human-readable text
-    Table,
-    /// One JSON object per line
-    Ndjson,
-}
 
 /// Prints findings, and keeps the status table below them.
 pub(super) struct Screen<'a> {

@@ -61,7 +61,7 @@ fn key_files(keys: &[Value]) -> Vec<KeyFile> {
     let raw_keys: Vec<Vec<u8>> = keys.iter().map(decode_key).collect();
     if !raw_keys.iter().any(|key| key.contains(&b'\n')) {
         let contents = raw_keys.iter().flat_map(|key| [key, &b"\n"[..]].concat()).collect();
-        files.push(KeyFile { name: "keys.txt", flags: &[], contents });
+        files.push(KeyFile { name: "keys.txt", flags: &["--exact-bytes"], contents });
     }
     files
 }

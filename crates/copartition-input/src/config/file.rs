@@ -34,14 +34,26 @@ pub fn read_settings(path: &OsStr) -> Result<Vec<FileSetting>, Error> {
 ///
 /// # Errors
 ///
-/// Fails if the syntax is invalid, if there are more than
+/// Fails if a setting is not UTF-8, if the syntax is invalid, if there are more than
 /// [`MAX_SETTINGS`](copartition_analysis::limits::MAX_SETTINGS) settings, or if they are too large
 /// or too deeply nested. A syntax error has the line's number (in an INI file, that of the
 /// section's header) but not its text, which may contain a password.
 pub fn parse_settings(name: &str, bytes: &[u8]) -> Result<Vec<FileSetting>, Error> {
-    let text = text_file::decode(bytes);
-    let settings = ConfigSyntax::detect(name, &text).parse(name, &text)?;
+    let text = text_file::decode_file(name, bytes)?;
+    let parsed = ConfigSyntax::detect(name, &text).parse(name, &text);
+    // Only the parser can tell a value from a comment at the end of its line.
+    let is_decoded = |settings: &Vec<FileSetting>| !settings.iter().any(has_undecoded_text);
+    if !parsed.as_ref().is_ok_and(is_decoded) {
+        text_file::require_decoded_lines(name, &text)?;
+    }
+
+    let settings = parsed?;
     kubernetes::resolve_values(settings)
         .and_then(embedded::expand_embedded_settings)
         .map_err(|error| Error::in_source(name, error))
+}
+
+fn has_undecoded_text(setting: &FileSetting) -> bool {
+    setting.dotted_name().contains(char::REPLACEMENT_CHARACTER)
+        || setting.value_text().is_some_and(|value| value.contains(char::REPLACEMENT_CHARACTER))
 }

@@ -4,23 +4,23 @@
 //! A *pause* is a special read error by which `pipe` reports that no more input has arrived for a
 //! while. The pipe's writer may then be waiting for a result.
 
-use std::io::{self, BufRead, BufReader, Cursor, ErrorKind, Read};
+use std::io::{self, BufReader, Cursor, ErrorKind, Read};
 use std::mem;
 
 use copartition_analysis::Error;
 use copartition_analysis::limits::MAX_LINE_BYTES;
+use encoding_rs::{Encoding, UTF_8};
+use encoding_rs_io::DecodeReaderBytesBuilder;
 
 use super::compression::{self, Compression};
 use super::dump_tools::is_tool_message;
 use super::pipe::is_pause;
-use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return, swap_line_endings};
+use super::text_bytes::{
+    BYTE_ORDER_MARK, REPLACEMENT_CHARACTER, strip_carriage_return, swap_line_endings,
+};
 
 /// The size of the head. It grows if the first record is longer.
 const HEAD_BYTES: usize = 64 * 1024;
-
-/// UTF-16 without a byte order mark is recognized by this many printable ASCII characters at its
-/// start, if the first line is not shorter.
-const MIN_UTF16_ASCII_UNITS: usize = 16;
 
 /// The first bytes of files that are not supported, and what to tell the user about each.
 const UNSUPPORTED_SIGNATURES: [(&[u8], &str); 5] = [
@@ -49,6 +49,8 @@ pub(super) struct InputHead {
     is_interactive: bool,
     /// Whether the lines end in carriage returns, which were swapped with line feeds.
     pub(super) has_swapped_line_endings: bool,
+    /// Whether the input was UTF-16, in which case U+FFFD may stand for a damaged character.
+    pub(super) was_utf16: bool,
     /// The names of the decoders that were applied, such as `gzip`, for the detection note.
     pub(super) applied_decoders: Vec<&'static str>,
 }
@@ -70,6 +72,7 @@ impl InputHead {
             is_entire_input: false,
             is_interactive,
             has_swapped_line_endings: false,
+            was_utf16: false,
             applied_decoders: Vec::new(),
         };
         head.fill(HEAD_BYTES)?;
@@ -157,8 +160,15 @@ impl InputHead {
             let message = format_args!("input must be text, got {description}");
             return Err(Error::in_source(&self.name, message));
         }
-        if let Some(decode_unit) = detect_utf16(&self.bytes) {
-            self.apply_decoder("UTF-16", |input| Box::new(Utf16Decoder::new(input, decode_unit)))?;
+        // Other inputs bypass the decoder, which would wait for three bytes of an interactive pipe.
+        if let Some((encoding, _)) = Encoding::for_bom(&self.bytes)
+            && encoding != UTF_8
+        {
+            self.was_utf16 = true;
+            self.apply_decoder("UTF-16", |input| {
+                let text = DecodeReaderBytesBuilder::new().encoding(Some(encoding)).build(input);
+                Box::new(BufReader::new(TruncationCheck { text, ends_with_replacement: false }))
+            })?;
         }
         if self.bytes.starts_with(BYTE_ORDER_MARK) {
             self.bytes.drain(..BYTE_ORDER_MARK.len());
@@ -229,60 +239,22 @@ fn has_carriage_return_endings(text: &[u8]) -> bool {
     first < text.len() && next != Some(&b'\n') && count(b'\r') > count(b'\n')
 }
 
-/// Converts two bytes to a UTF-16 code unit, in little-endian or big-endian order.
-type UnitDecoder = fn([u8; 2]) -> u16;
-
-/// Returns the byte order of a text in UTF-16. It is recognized by its byte order mark, or else by
-/// a first line of ASCII.
-fn detect_utf16(text: &[u8]) -> Option<UnitDecoder> {
-    let is_printable = |unit: &u16| matches!(u8::try_from(*unit), Ok(b'\t' | b' '..=b'~'));
-    let is_line_ending = |unit: u16| matches!(u8::try_from(unit), Ok(b'\n' | b'\r'));
-    [u16::from_le_bytes, u16::from_be_bytes].into_iter().find(|decode_unit: &UnitDecoder| {
-        let mut units = text.as_chunks().0.iter().map(|pair| decode_unit(*pair));
-        let has_byte_order_mark = units.clone().next() == Some(0xfeff);
-        let printable = units.clone().take_while(is_printable).count();
-        has_byte_order_mark
-            || printable > 0 && units.nth(printable).is_some_and(is_line_ending)
-            || printable >= MIN_UTF16_ASCII_UNITS
-    })
+/// Fails at the end of a decoded text if its last character was cut, which the decoder turns into
+/// U+FFFD. A caller's buffer must have room for whole characters.
+struct TruncationCheck<R> {
+    text: R,
+    ends_with_replacement: bool,
 }
 
-/// Converts UTF-16 to UTF-8. Half of a surrogate pair becomes U+FFFD, which later shows that a
-/// key's original bytes are lost.
-struct Utf16Decoder {
-    input: BufReader<Box<dyn Read>>,
-    decode_unit: UnitDecoder,
-    /// The bytes of a character that is not complete yet.
-    unread: Vec<u8>,
-    decoded: Cursor<String>,
-}
-
-impl Utf16Decoder {
-    fn new(input: Box<dyn Read>, decode_unit: UnitDecoder) -> Self {
-        let input = BufReader::with_capacity(HEAD_BYTES, input);
-        Self { input, decode_unit, unread: Vec::new(), decoded: Cursor::default() }
-    }
-}
-
-impl Read for Utf16Decoder {
+impl<R: Read> Read for TruncationCheck<R> {
+    #[expect(clippy::indexing_slicing, reason = "a read returns at most the buffer's length")]
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        while self.decoded.fill_buf()?.is_empty() {
-            let available = self.input.fill_buf()?;
-            let length = available.len();
-            match (length, self.unread.len()) {
-                (0, 0) => return Ok(0),
-                (0, _) => return Err(io::Error::other("the UTF-16 text is truncated")),
-                _ => self.unread.extend_from_slice(available),
-            }
-            self.input.consume(length);
-            let mut units: Vec<u16> =
-                self.unread.as_chunks().0.iter().map(|pair| (self.decode_unit)(*pair)).collect();
-            // A final high surrogate waits for the second half of its pair.
-            units.pop_if(|last| (0xd800..0xdc00).contains(last));
-            self.unread.drain(..2 * units.len());
-            self.decoded = Cursor::new(String::from_utf16_lossy(&units));
+        let read = self.text.read(buffer)?;
+        if read == 0 && self.ends_with_replacement {
+            return Err(io::Error::other("the UTF-16 text is truncated"));
         }
-        self.decoded.read(buffer)
+        self.ends_with_replacement = buffer[..read].ends_with(REPLACEMENT_CHARACTER);
+        Ok(read)
     }
 }
 

@@ -14,7 +14,10 @@ use super::input_head::InputHead;
 use super::key_literals::LiteralDetector;
 use super::read_options::{KeyField, ReadOptions};
 use super::skip_tracker::SkipTracker;
-use super::text_bytes::{BYTE_ORDER_MARK, strip_carriage_return};
+use super::text_bytes::{
+    BYTE_ORDER_MARK, REPLACEMENT_CHARACTER, is_utf8_text, key_is_not_text_error,
+    strip_carriage_return,
+};
 
 /// The first byte of a byte order mark.
 const BYTE_ORDER_MARK_START: u8 = 0xef;
@@ -26,6 +29,8 @@ pub(super) struct KeyLineSource {
     options: ReadOptions,
     /// The lines as they were read, if each has to be converted to a key.
     raw_lines: Batch,
+    /// Whether the input was UTF-16, in which case U+FFFD stands for a damaged character.
+    was_utf16: bool,
     /// How many lines have been read.
     line: u64,
     /// What is suspicious about the first lines.
@@ -47,17 +52,16 @@ impl KeyLineSource {
         let name = head.name.clone();
         check_options(&name, options)?;
 
-        let head_warnings = format_warning
-            .into_iter()
-            .chain(encoding_warning(&head, options))
-            .chain(literal_warning(&head, options))
-            .collect();
+        let head_warnings =
+            format_warning.into_iter().chain(literal_warning(&head, options)).collect();
+        let was_utf16 = head.was_utf16;
         let input: Box<dyn Read> = head.into_reader_after(0).0;
         Ok(Self {
             name,
             blocks: LineBlockReader::new(input),
             options: options.clone(),
             raw_lines: Batch::new(),
+            was_utf16,
             line: 0,
             head_warnings,
             skip_tracker: SkipTracker::new(None),
@@ -67,9 +71,10 @@ impl KeyLineSource {
     }
 
     /// Fills `batch` with the keys of `raw_lines`: strips line endings and byte order marks, and
-    /// applies the null token and the key format.
-    fn convert_lines(&mut self, batch: &mut Batch) -> Result<(), Error> {
-        let Self { name, options, raw_lines, skip_tracker, .. } = self;
+    /// applies the null token and the key format. With `checks_text`, it fails at a line that is not
+    /// text, and leaves the keys before that line in `batch`.
+    fn convert_lines(&mut self, batch: &mut Batch, checks_text: bool) -> Result<(), Error> {
+        let Self { name, options, raw_lines, skip_tracker, was_utf16, .. } = self;
         batch.clear();
         for record in raw_lines.records() {
             let line = record.key.unwrap_or_default();
@@ -81,6 +86,10 @@ impl KeyLineSource {
                 text = rest;
             }
             let has_key = options.null_token.as_deref() != Some(text);
+            if has_key && checks_text {
+                let checked = require_text(text, *was_utf16);
+                checked.map_err(|error| Error::at_line(name, record.line, error))?;
+            }
             if has_key {
                 let encoded = options.key_format.encode(text, batch.key_buffer());
                 encoded.map_err(|error| Error::at_line(name, record.line, error))?;
@@ -120,14 +129,15 @@ fn check_options(name: &str, options: &ReadOptions) -> Result<(), Error> {
     Ok(())
 }
 
-/// Warns if one of the first lines looks like text in an encoding such as Latin-1: it is not UTF-8,
-/// but has no control characters as binary keys do.
-fn encoding_warning(head: &InputHead, options: &ReadOptions) -> Option<String> {
-    const WARNING: &str = "keys that are not UTF-8 were hashed as they are; if they are text, save \
-                           the file as UTF-8";
-    let is_legacy_text =
-        |line: &[u8]| std::str::from_utf8(line).is_err() && !line.iter().any(u8::is_ascii_control);
-    (!options.exact_bytes && head.lines().any(is_legacy_text)).then(|| WARNING.into())
+/// Fails if one or more lines are not UTF-8 text, or come from damaged UTF-16.
+fn require_text(lines: &[u8], was_utf16: bool) -> Result<(), Error> {
+    if !is_utf8_text(lines) {
+        return Err(key_is_not_text_error(lines));
+    }
+    if was_utf16 && memchr::memmem::find(lines, REPLACEMENT_CHARACTER).is_some() {
+        return Err(Error::new("the UTF-16 text is damaged: export the keys again, as UTF-8"));
+    }
+    Ok(())
 }
 
 /// Warns if all of the first lines look like literals that a program printed, such as `"user-1"`,
@@ -172,11 +182,13 @@ impl RecordSource for KeyLineSource {
             self.padded_keys += lines.filter(is_padded).count() as u64;
         }
 
+        let has_invalid_line = is_text && require_text(text, self.was_utf16).is_err();
         if self.options.key_format != KeyFormat::Utf8
+            || has_invalid_line
             || !is_plain && memchr::memchr2(b'\r', BYTE_ORDER_MARK_START, text).is_some()
         {
             std::mem::swap(batch, &mut self.raw_lines);
-            self.convert_lines(batch)?;
+            self.convert_lines(batch, has_invalid_line)?;
         } else if let Some(null_token) = &self.options.null_token {
             batch.nullify_keys_equal_to(null_token);
         }

@@ -20,6 +20,7 @@ use super::row::{
     Cell, FIXED_SLOT_COUNT, KEY_ENCODING_SLOT, KEY_SCHEMA_SLOT, KEY_SIZE_SLOT, KEY_SLOT,
     PARTITION_SLOT, RAW_KEY_SLOT, Row, VALUE_SLOT, parse_digits,
 };
+use super::text_bytes::{REPLACEMENT_CHARACTER, is_utf8_text, key_is_not_text_error};
 
 /// What [`write_key`] found out about a key.
 #[derive(Clone, Copy)]
@@ -31,8 +32,6 @@ pub(super) enum KeyOutcome {
     Padded,
     /// The key was written, but its text, or that of one of its fields, may stand for null.
     PossibleNull,
-    /// A table's key was written, but is not UTF-8.
-    NotUtf8,
     /// Nothing was written, since the key is null or missing.
     Null,
     /// Nothing was written, since the key's text stands for a null key.
@@ -120,7 +119,10 @@ fn write_single_key(
     let mut outcome = match loss_reason {
         Some(reason) => KeyOutcome::Lost(reason),
         None if matches!(cell, Cell::Bytes(_)) => KeyOutcome::Exact,
-        None => check_key_text(mapping, row, text),
+        None => {
+            require_text_in_key_field(mapping, text)?;
+            check_key_text(mapping, row, text)
+        }
     };
     let is_lost = matches!(outcome, KeyOutcome::Lost(_));
     if is_lost || mapping.key_encoding == KeyEncoding::Format(KeyFormat::Utf8) {
@@ -134,6 +136,22 @@ fn write_single_key(
         outcome = KeyOutcome::Lost(WRONG_LENGTH_REASON);
     }
     Ok(if mapping.options.exact_bytes { KeyOutcome::Exact } else { outcome })
+}
+
+/// Fails if a field that `--key-field` names is not UTF-8 text. A dump tool's output is exempt,
+/// because it has the bytes that were sent.
+#[inline]
+fn require_text_in_key_field(mapping: &FieldMapping, text: &[u8]) -> Result<(), Error> {
+    let must_be_text = mapping.options.key_field.is_some()
+        && !mapping.options.exact_bytes
+        && !mapping.tool.id.is_known();
+    // Most keys are short and in ASCII, and this is faster for them than the full check.
+    let is_ascii_text =
+        || text.iter().fold(true, |is_text, byte| is_text & matches!(byte, 1..0x80));
+    if must_be_text && !is_ascii_text() && !is_utf8_text(text) {
+        return Err(key_is_not_text_error(text));
+    }
+    Ok(())
 }
 
 /// Appends a key's original bytes, using the extra fields that tools such as Redpanda Console
@@ -229,7 +247,7 @@ fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutc
     if has_schema || !is_as_sent {
         return KeyOutcome::Lost(DECODED_REASON);
     }
-    if !text.is_ascii() && memchr::memmem::find(text, "\u{fffd}".as_bytes()).is_some() {
+    if !text.is_ascii() && memchr::memmem::find(text, REPLACEMENT_CHARACTER).is_some() {
         let is_kcat = mapping.tool.id == ToolId::KcatJson;
         return KeyOutcome::Lost(if is_kcat {
             KCAT_REPLACEMENT_CHARACTER_REASON
@@ -253,10 +271,7 @@ fn check_key_text(mapping: &FieldMapping, row: &Row<'_>, text: &[u8]) -> KeyOutc
             KeyOutcome::Lost(ROUNDED_REASON)
         }
         _ if !text.is_ascii() && std::str::from_utf8(text).is_err() => {
-            match mapping.options.key_field {
-                None => KeyOutcome::Lost(NOT_UTF8_REASON),
-                Some(_) => KeyOutcome::NotUtf8,
-            }
+            KeyOutcome::Lost(NOT_UTF8_REASON)
         }
         [b' ', ..] | [.., b' '] => KeyOutcome::Padded,
         _ => KeyOutcome::Exact,
@@ -286,7 +301,12 @@ fn write_joined_key<'a>(
             let requirement = "each field of a composite key must be text or an integer";
             Err(Error::invalid_value(requirement, cell))
         }
-        _ => Ok(cell.text()),
+        Cell::Bytes(_) => Ok(cell.text()),
+        _ => {
+            let text = cell.text();
+            require_text_in_key_field(mapping, text.as_deref().unwrap_or_default())?;
+            Ok(text)
+        }
     };
     let key_fields = key_fields.map(field_text).collect::<Result<Vec<_>, _>>()?;
     let has_possible_null = key_fields.iter().flatten().any(|text| mapping.is_possible_null(text));

@@ -2,12 +2,13 @@
 
 use std::fs::File;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
 
 use copartition::key::KeyFormat;
 use parquet::basic::Compression;
 use parquet::column::reader::get_column_reader;
 use parquet::errors::ParquetError;
-use parquet::file::reader::{FileReader, SerializedFileReader};
+use parquet::file::reader::{FileReader, SerializedFileReader, SerializedPageReader};
 
 use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
 use copartition_analysis::{Error, KeyOrigin};
@@ -15,7 +16,7 @@ use copartition_analysis::{Error, KeyOrigin};
 use super::dump_tools;
 use super::field_mapping::{FieldMapping, RowKind};
 use super::parquet_column::ParquetColumn;
-use super::parquet_pages::CheckedPageReader;
+use super::parquet_pages::{CheckedPageReader, PageFile};
 use super::parser::RowSink;
 use super::read_options::ReadOptions;
 use super::record_builder::RecordBuilder;
@@ -25,6 +26,7 @@ use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, Row, count_key_fields};
 pub(super) struct ParquetSource {
     name: String,
     reader: SerializedFileReader<File>,
+    page_file: Arc<PageFile>,
     /// Each [slot](crate#glossary) that is read, with its column, in ascending order of slots.
     columns: Vec<(usize, ParquetColumn)>,
     builder: RecordBuilder,
@@ -62,6 +64,7 @@ const BASE_LONG_KEY_BUDGET: u64 = 1 << 30;
 impl ParquetSource {
     pub(super) fn new(name: &str, file: File, options: &ReadOptions) -> Result<Self, Error> {
         let file_bytes = file.metadata().map_or(0, |file| file.len());
+        let page_file = file.try_clone().map_err(|error| Error::in_source(name, error))?;
         let reader = catch_panic(|| SerializedFileReader::new(file));
         let reader = reader.map_err(|error| malformed_file_error(name, &error))?;
 
@@ -87,6 +90,7 @@ impl ParquetSource {
         Ok(Self {
             name: name.into(),
             reader,
+            page_file: Arc::new(PageFile(page_file)),
             columns,
             key_origin: mapping.key_origin,
             detected_fields: mapping.describe_detected_fields(),
@@ -133,8 +137,10 @@ impl ParquetSource {
                     "a column chunk has a negative offset or size".into(),
                 ));
             }
-            let (pages, descriptor) =
-                (group.get_column_page_reader(column.index)?, chunk.column_descr_ptr());
+            let file = Arc::clone(&self.page_file);
+            let pages =
+                Box::new(SerializedPageReader::new(file, chunk, self.rows_left_in_group, None)?);
+            let descriptor = chunk.column_descr_ptr();
             let pages =
                 CheckedPageReader { pages, max_definition_level: descriptor.max_def_level() };
             column.reader = Some(get_column_reader(descriptor, Box::new(pages)));
@@ -285,7 +291,10 @@ fn catch_panic<T>(read: impl FnOnce() -> Result<T, ParquetError>) -> Result<T, P
 
 #[cold]
 fn malformed_file_error(name: &str, error: &ParquetError) -> Error {
-    let message = error.to_string();
+    let message = match error {
+        ParquetError::External(cause) => cause.to_string(),
+        _ => error.to_string(),
+    };
     let reason = message.strip_prefix("Parquet error: ").unwrap_or(&message);
     Error::in_source(name, format_args!("cannot read the file as Parquet: {reason}"))
 }

@@ -1,16 +1,80 @@
-//! Rejects Parquet pages that claim more values than they can hold.
+//! Rejects Parquet pages that are too large, or that claim more values than they can hold.
 //!
-//! The Parquet crate (60.3) allocates memory for the claimed number before it reads a value, and a
-//! failed allocation aborts the process.
+//! The Parquet crate (60.3) allocates memory for the claimed size and number before it reads a
+//! value, and a failed allocation aborts the process.
 
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Read};
+
+use bytes::Bytes;
 use parquet::basic::Encoding;
 use parquet::column::page::{Page, PageMetadata, PageReader};
 use parquet::errors::{ParquetError, Result};
+use parquet::file::reader::{ChunkReader, Length};
+
+/// The largest page after decompression. With values of 10 kB, DuckDB's dictionary pages reach
+/// 246 MB.
+const MAX_PAGE_BYTES: u64 = 256 << 20;
+
+/// In Thrift's compact protocol, this byte starts the next field if that is a 32-bit integer.
+const NEXT_INTEGER_FIELD: u8 = 0x15;
 
 /// The most value lengths that a delta-encoded page may claim. Equal lengths take almost no bytes,
 /// so a page's size does not limit their number. Writers put up to about a million values into a
 /// page.
 const MAX_LENGTHS_PER_PAGE: u64 = 1 << 24;
+
+/// A file from which the Parquet crate reads pages. The crate has no limit for their size, and does
+/// not expose their headers, but it reads each header from a stream of its own.
+pub(super) struct PageFile(pub(super) File);
+
+/// The stream of one page header, which fails if the page is too large.
+pub(super) struct PageHeaderReader {
+    input: BufReader<File>,
+    is_checked: bool,
+}
+
+impl Length for PageFile {
+    fn len(&self) -> u64 {
+        self.0.len()
+    }
+}
+
+impl ChunkReader for PageFile {
+    type T = PageHeaderReader;
+
+    fn get_read(&self, start: u64) -> Result<PageHeaderReader> {
+        Ok(PageHeaderReader { input: self.0.get_read(start)?, is_checked: false })
+    }
+
+    fn get_bytes(&self, start: u64, length: usize) -> Result<Bytes> {
+        self.0.get_bytes(start, length)
+    }
+}
+
+impl Read for PageHeaderReader {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        if !std::mem::replace(&mut self.is_checked, true)
+            && let Some(size) = parse_page_size(self.input.fill_buf()?)
+            && size > MAX_PAGE_BYTES
+        {
+            return Err(io::Error::other(format!(
+                "a page has {size} bytes, and the limit is {MAX_PAGE_BYTES}: write the file \
+                 without its large values, or with smaller row groups"
+            )));
+        }
+        self.input.read(buffer)
+    }
+}
+
+/// Returns a page's size after decompression. Its header starts with the page's type and that size.
+fn parse_page_size(header: &[u8]) -> Option<u64> {
+    let [NEXT_INTEGER_FIELD, _page_type, NEXT_INTEGER_FIELD, rest @ ..] = header else {
+        return None;
+    };
+    // Zigzag encoding doubles a number that is not negative.
+    Some(take_varint(&mut &*rest)? / 2)
+}
 
 /// Wraps the page reader of a column with one value per row, and checks each page.
 pub(super) struct CheckedPageReader {

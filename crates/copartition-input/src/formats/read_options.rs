@@ -6,7 +6,7 @@
 use copartition::PartitionCount;
 use copartition::key::KeyFormat;
 
-use copartition_analysis::records::LabelSource;
+use copartition_analysis::records::{LabelSource, RecordFilter};
 
 use super::row::{OFFSET_SLOT, PARTITION_SLOT, TIMESTAMP_SLOT, VALUE_SLOT, WEIGHT_SLOT};
 use super::timestamp::DateOrder;
@@ -33,6 +33,8 @@ pub struct ReadOptions {
     pub value_field: Option<String>,
     /// What records are grouped by.
     pub group_by: Option<LabelSource>,
+    /// The filter that the caller will apply. Records outside its period get no label.
+    pub filter: RecordFilter,
     /// The text that stands for a null key.
     pub null_token: Option<Vec<u8>>,
     /// How to convert a key's text to bytes.

@@ -38,6 +38,7 @@ use super::row::{
 use super::skip_tracker::SkipTracker;
 use super::text_bytes::strip_carriage_return;
 use super::{field_names, json_string, row, timestamp};
+use crate::FEWER_LABELS_HINT;
 
 /// Converts rows to records, and remembers what was suspicious about them.
 pub(super) struct RecordBuilder {
@@ -95,7 +96,8 @@ impl RecordBuilder {
         Self {
             // This skips the check that the input has what `--by` names, which was made when the
             // `FieldMapping` was built.
-            labels: LabelInterner::new_unchecked(mapping.options.group_by.clone()),
+            labels: LabelInterner::new_unchecked(mapping.options.group_by.clone())
+                .with_filter(mapping.options.filter),
             mapping,
             headers: SeenHeaders::default(),
             first_values: FirstValues::default(),
@@ -384,7 +386,7 @@ impl RecordBuilder {
         }
 
         let has_labels = self.labels.label_source().is_some();
-        let label = if has_labels { self.intern_label(row, timestamp) } else { None };
+        let label = if has_labels { self.intern_label(row, timestamp)? } else { None };
         let offset = offset.map(|offset| offset as i64);
         Ok(RecordMetadata {
             offset,
@@ -404,7 +406,6 @@ impl RecordBuilder {
             KeyOutcome::NullToken => self.counts.null_tokens += 1,
             KeyOutcome::PossibleNull => self.counts.possible_nulls += 1,
             KeyOutcome::Padded => self.counts.padded_keys += 1,
-            KeyOutcome::NotUtf8 => self.counts.keys_not_utf8 += 1,
             KeyOutcome::Lost(reason) => {
                 self.count_lost_key(reason)?;
                 if !self.keeps_lost_keys() {
@@ -688,7 +689,11 @@ impl RecordBuilder {
     }
 
     /// Returns the number of the label by which `--by` groups a row.
-    fn intern_label(&mut self, row: &Row<'_>, timestamp: Option<i64>) -> Option<u32> {
+    fn intern_label(
+        &mut self,
+        row: &Row<'_>,
+        timestamp: Option<i64>,
+    ) -> Result<Option<u32>, Error> {
         let cell = row.get(LABEL_SLOT);
         let text = match (self.labels.label_source(), cell, row.get(HEADERS_SLOT)) {
             (Some(LabelSource::Header(name)), _, Cell::NestedJson(headers)) => {
@@ -701,7 +706,9 @@ impl RecordBuilder {
             }
             _ => cell.text(),
         };
-        self.labels.intern(timestamp, text.as_deref())
+        let label = self.labels.intern(timestamp, text.as_deref());
+        self.labels.require_all_labels(FEWER_LABELS_HINT)?;
+        Ok(label)
     }
 }
 

@@ -30,7 +30,6 @@ pub(super) struct RecordCounts {
     pub(super) possible_tombstones: u64,
     /// The keys that start or end with a space.
     pub(super) padded_keys: u64,
-    pub(super) keys_not_utf8: u64,
     /// The offsets and timestamps that could not be parsed, in fields that no option named.
     pub(super) unreadable_fields: u64,
     /// The line and the redacted error of the first such field.
@@ -52,7 +51,6 @@ impl RecordCounts {
         self.possible_nulls += later.possible_nulls;
         self.possible_tombstones += later.possible_tombstones;
         self.padded_keys += later.padded_keys;
-        self.keys_not_utf8 += later.keys_not_utf8;
         self.unreadable_fields += later.unreadable_fields;
         self.first_unreadable = self.first_unreadable.take().or(later.first_unreadable);
         self.doubtful_records += later.doubtful_records;
@@ -82,7 +80,6 @@ impl RecordCounts {
             (POSSIBLE_TOMBSTONES_WARNING, possible_tombstones),
             (&self.kept_lost_keys_warning(), kept_lost_keys),
             ("keys with leading or trailing spaces (hashed as part of the key)", self.padded_keys),
-            ("keys that are not valid UTF-8 (hashed unchanged)", self.keys_not_utf8),
             (&format!("{first_unreadable}; invalid values ignored"), self.unreadable_fields),
         ];
         let mut warnings = Vec::new();

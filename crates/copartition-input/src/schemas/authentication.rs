@@ -138,10 +138,9 @@ fn client_certificate(file: &str, properties: &Properties) -> Result<Option<Clie
 
     let (chain_pem, key_pem) = match (store.as_pem(), store.key_entries().first(), key_file) {
         (Some(pem), _, None) => (pem.into(), pem.into()),
-        (Some(pem), _, Some(key_file)) => (
-            pem.into(),
-            read_text_file(key_file.as_ref()).map_err(|error| format!("{key_file}: {error}"))?,
-        ),
+        (Some(pem), _, Some(key_file)) => {
+            (pem.into(), read_text_file(key_file.as_ref()).map_err(|error| error.to_string())?)
+        }
         (None, Some(entry), _) => {
             let password = prefixed_property(properties, "ssl.key.password").or(password);
             (entry.chain_pem(), entry.private_key_pem(password).map_err(keystore_error)?)

@@ -49,6 +49,8 @@ struct RegistryCache {
     schemas: HashMap<u32, Option<KeySchema>>,
     /// Whether [`KeySchemas::check_connection`] has nothing left to check.
     is_connection_checked: bool,
+    /// Whether a warning has said that no further id is looked up.
+    has_reported_limit: bool,
     /// When a request last failed.
     last_failure: Option<Instant>,
     warn: fn(&str),
@@ -75,6 +77,7 @@ impl KeySchemas {
             subjects,
             schemas: HashMap::new(),
             is_connection_checked: false,
+            has_reported_limit: false,
             last_failure: None,
             warn,
         };
@@ -87,8 +90,9 @@ impl KeySchemas {
     ///
     /// Fails if the file cannot be read or is not a valid schema.
     pub fn from_file(file: &Path, warn: fn(&str)) -> Result<Self, String> {
-        let schema = SchemaSource::from_file(file).and_then(|source| KeySchema::parse(&source));
-        let schema = schema.map_err(|error| format!("{}: {error}", file.display()))?;
+        let source = SchemaSource::from_file(file).map_err(|error| error.to_string())?;
+        let schema =
+            KeySchema::parse(&source).map_err(|error| format!("{}: {error}", file.display()))?;
         Ok(Self { store: Mutex::new(SchemaStore::File(Box::new(schema))), warn })
     }
 
@@ -223,8 +227,17 @@ impl RegistryCache {
 
     /// Returns the schema with an id for decoding, and fetches it if it is not cached yet.
     fn get_or_fetch(&mut self, id: u32) -> Option<&KeySchema> {
-        let may_fetch = self.schemas.len() < MAX_CACHED_IDS
-            && self.last_failure.is_none_or(|time| time.elapsed() >= PAUSE_AFTER_FAILURE);
+        let is_full = self.schemas.len() >= MAX_CACHED_IDS;
+        if is_full && !self.has_reported_limit && !self.schemas.contains_key(&id) {
+            self.has_reported_limit = true;
+            (self.warn)(&format!(
+                "the limit of {MAX_CACHED_IDS} schema ids is reached; keys with further ids are \
+                 shown as bytes"
+            ));
+        }
+
+        let may_fetch =
+            !is_full && self.last_failure.is_none_or(|time| time.elapsed() >= PAUSE_AFTER_FAILURE);
         if may_fetch && !self.schemas.contains_key(&id) {
             let warn_unusable = |error| {
                 (self.warn)(&format!("schema id {id}: {error}; its keys are shown as bytes"))
@@ -258,6 +271,7 @@ impl RegistryCache {
 mod tests {
     use std::io::{BufRead, BufReader, Write};
     use std::net::TcpListener;
+    use std::sync::atomic::{AtomicUsize, Ordering};
 
     use super::*;
 
@@ -283,8 +297,8 @@ mod tests {
         ),
     ];
 
-    /// Decodes a key with the schema id 5, using a local mock registry with these responses.
-    fn decode_with_mock_registry(responses: &'static [(&str, &str)]) -> TestResult<Option<String>> {
+    /// Starts a local mock registry with these responses, and returns its URL.
+    fn start_mock_registry(responses: &'static [(&str, &str)]) -> TestResult<String> {
         let listener = TcpListener::bind("127.0.0.1:0")?;
         let url = format!("http://{}", listener.local_addr()?);
         std::thread::spawn(move || {
@@ -297,7 +311,12 @@ mod tests {
                 write!(stream, "{head}: {}\r\n\r\n{body}", body.len()).unwrap_or_default();
             }
         });
+        Ok(url)
+    }
 
+    /// Decodes a key with the schema id 5, using a mock registry with these responses.
+    fn decode_with_mock_registry(responses: &'static [(&str, &str)]) -> TestResult<Option<String>> {
+        let url = start_mock_registry(responses)?;
         let warn = |warning: &str| {
             WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).push(warning.into())
         };
@@ -305,6 +324,23 @@ mod tests {
         let schemas = KeySchemas::from_registry(&url, &Properties::default(), subjects, warn)?;
         // A zero byte, the 4-byte schema id, and the enum index 1 (`US`) as a zig-zag varint.
         Ok(schemas.decode(&[0, 0, 0, 0, 5, 2]))
+    }
+
+    #[test]
+    fn one_warning_says_that_the_500_ids_are_used_up() -> TestResult {
+        static COUNT: AtomicUsize = AtomicUsize::new(0);
+        let warn = |warning: &str| {
+            COUNT.fetch_add(usize::from(warning.contains("500 schema ids")), Ordering::Relaxed);
+        };
+        let url = start_mock_registry(&[("/schemas/ids/", r#"{"schema":"\"int\""}"#)])?;
+        let schemas = KeySchemas::from_registry(&url, &Properties::default(), Vec::new(), warn)?;
+        let decode = |id: u32| schemas.decode(&[&[0][..], &id.to_be_bytes(), &[2]].concat());
+
+        assert!((1..=500).chain([1]).all(|id| decode(id).is_some()));
+        assert_eq!(COUNT.load(Ordering::Relaxed), 0);
+        assert_eq!((decode(501), decode(502)), (None, None));
+        assert_eq!(COUNT.load(Ordering::Relaxed), 1);
+        Ok(())
     }
 
     #[test]

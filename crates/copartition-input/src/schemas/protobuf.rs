@@ -3,19 +3,19 @@
 //! A schema may define several messages. A key names its message by *message indexes*: `[1, 0]` is
 //! the first message nested in the schema's second message.
 
+use std::path::PathBuf;
+
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use copartition::key::{Candidate, candidates};
 use prost_reflect::prost::Message;
 use prost_reflect::prost_types::FileDescriptorProto;
 use prost_reflect::{DynamicMessage, FileDescriptor, MessageDescriptor, SerializeOptions, Value};
 use protox::Compiler;
-use protox::file::{
-    ChainFileResolver, File, FileResolver, GoogleFileResolver, IncludeFileResolver,
-};
+use protox::file::{ChainFileResolver, File, FileResolver, GoogleFileResolver};
 
 use super::ordered_json::OrderedJson;
 use super::protobuf_built_ins;
-use super::schema_source::SchemaSource;
+use super::schema_source::{SchemaSource, read_text_file};
 
 /// The file name under which the schema is compiled. A registry names only a schema's imports.
 const ROOT_FILE_NAME: &str = "copartition-key.proto";
@@ -33,7 +33,7 @@ impl ProtobufSchema {
         files.add(GoogleFileResolver::new());
         files.add(InMemoryFiles(source.references.iter().cloned().chain([root_file]).collect()));
         if let Some(directory) = &source.import_directory {
-            files.add(IncludeFileResolver::new(directory.clone()));
+            files.add(DirectoryFiles(directory.clone()));
         }
         files.add(InMemoryFiles(protobuf_built_ins::files()));
 
@@ -151,6 +151,20 @@ fn has_unordered_map(value: &Value) -> bool {
         Value::Message(message) => message.fields().any(|(_, value)| has_unordered_map(value)),
         Value::List(items) => items.iter().any(has_unordered_map),
         _ => false,
+    }
+}
+
+/// Resolves imports from a directory. protox's own resolver rejects a byte order mark.
+struct DirectoryFiles(PathBuf);
+
+impl FileResolver for DirectoryFiles {
+    fn open_file(&self, name: &str) -> Result<File, protox::Error> {
+        let path = self.0.join(name);
+        if !path.is_file() {
+            return Err(protox::Error::file_not_found(name));
+        }
+        let text = read_text_file(&path).map_err(|error| protox::Error::new(error.to_string()))?;
+        File::from_source(name, &text)
     }
 }
 

@@ -4,7 +4,8 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use copartition_analysis::SchemaLanguage;
+use copartition_analysis::{Error, SchemaLanguage};
+use copartition_login::text_file;
 
 /// Maximum size of a schema file, a PEM file or a registry's response.
 pub(super) const MAX_FILE_BYTES: u64 = 8 << 20;
@@ -22,14 +23,22 @@ pub(super) struct SchemaSource {
 
 impl SchemaSource {
     /// Reads a schema file, whose extension determines the language.
-    pub(super) fn from_file(file: &Path) -> Result<Self, String> {
+    pub(super) fn from_file(file: &Path) -> Result<Self, Error> {
+        let name = file.to_string_lossy();
         let text = read_text_file(file)?;
         let language = match file.extension().and_then(|extension| extension.to_str()) {
             Some("avsc") => SchemaLanguage::Avro,
             Some("proto") => SchemaLanguage::Protobuf,
             Some("json") => detect_language(&text),
-            _ => return Err("a schema file must end in .avsc, .proto or .json".into()),
+            _ => {
+                let message = "a schema file must end in .avsc, .proto or .json";
+                return Err(Error::in_source(&name, message));
+            }
         };
+        // Protobuf has ASCII outside of its comments and options, and its parser checks that.
+        if language != SchemaLanguage::Protobuf {
+            text_file::require_decoded_lines(&name, &text)?;
+        }
         Ok(Self {
             language,
             text,
@@ -58,14 +67,16 @@ pub(super) fn detect_language(text: &str) -> SchemaLanguage {
     if is_json_schema { SchemaLanguage::JsonSchema } else { SchemaLanguage::Avro }
 }
 
-/// Reads a UTF-8 file of at most [`MAX_FILE_BYTES`].
-pub(super) fn read_text_file(file: &Path) -> Result<String, String> {
-    let mut text = String::new();
-    let length = File::open(file)
-        .and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_string(&mut text))
-        .map_err(|error| error.to_string())?;
-    if length as u64 > MAX_FILE_BYTES {
-        return Err(format!("the file exceeds the size limit of {MAX_FILE_BYTES} bytes"));
+/// Reads and decodes a file of at most [`MAX_FILE_BYTES`]. An error names the file.
+pub(super) fn read_text_file(file: &Path) -> Result<String, Error> {
+    let name = file.to_string_lossy();
+    let mut bytes = Vec::new();
+    File::open(file)
+        .and_then(|file| file.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes))
+        .map_err(|error| Error::in_source(&name, error))?;
+    if bytes.len() as u64 > MAX_FILE_BYTES {
+        let message = format_args!("the file exceeds the size limit of {MAX_FILE_BYTES} bytes");
+        return Err(Error::in_source(&name, message));
     }
-    Ok(text)
+    text_file::decode_file(&name, &bytes)
 }

@@ -7,7 +7,7 @@
 use std::ffi::{CStr, CString, c_char, c_int, c_void};
 use std::ptr::{self, NonNull};
 use std::rc::Rc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -30,6 +30,12 @@ const MAX_ATTEMPT_TIMEOUT: Duration = Duration::from_secs(10);
 /// may have two addresses of which only the second accepts connections, so several must fail.
 const MIN_ATTEMPT_TIMEOUT_TO_GIVE_UP: Duration = Duration::from_secs(1);
 
+/// The name under which librdkafka knows the callbacks that count fetched bytes.
+const INTERCEPTOR_NAME: &CStr = c"copartition";
+
+/// The number of the request `Fetch` in Kafka's protocol.
+const FETCH_API_KEY: i16 = 1;
+
 /// A connection to a cluster, which several topics may share.
 ///
 /// A client stays on the thread that created it. librdkafka's threads use only `callback_state`.
@@ -46,6 +52,8 @@ struct CallbackState {
     /// Set when the client is dropped. It stops a running `--token-command`, for which
     /// `rd_kafka_destroy` would otherwise wait.
     is_closing: AtomicBool,
+    /// The total size of the responses to fetches, before decompression.
+    fetched_bytes: AtomicU64,
 }
 
 impl CallbackState {
@@ -92,6 +100,7 @@ impl Client {
             config: config.clone(),
             errors: Mutex::default(),
             is_closing: AtomicBool::new(false),
+            fetched_bytes: AtomicU64::new(0),
         });
         let opaque = ptr::from_ref(&*callback_state).cast_mut().cast::<c_void>();
         let mut error_buffer = ErrorBuffer::new();
@@ -100,6 +109,12 @@ impl Client {
         let native = unsafe {
             librdkafka::rd_kafka_conf_set_opaque(native_config.0, opaque);
             librdkafka::rd_kafka_conf_set_error_cb(native_config.0, Some(on_error));
+            librdkafka::rd_kafka_conf_interceptor_add_on_new(
+                native_config.0,
+                INTERCEPTOR_NAME.as_ptr(),
+                Some(on_new),
+                opaque,
+            );
             // Without a log callback, librdkafka does not write its log to stderr.
             librdkafka::rd_kafka_conf_set_log_cb(native_config.0, None);
             // 1 enables the queue that the background thread needs to refresh tokens.
@@ -139,6 +154,11 @@ impl Client {
     /// Returns librdkafka's handle, which is live as long as `self`.
     pub(super) fn as_ptr(&self) -> *mut librdkafka::rd_kafka_t {
         self.native.as_ptr()
+    }
+
+    /// Returns the total size of the responses to this client's fetches, before decompression.
+    pub(super) fn fetched_bytes(&self) -> u64 {
+        self.callback_state.fetched_bytes.load(Ordering::Relaxed)
     }
 
     /// Returns the name and the partition count of every topic. The count is `None` for a topic
@@ -355,6 +375,56 @@ impl Drop for Metadata {
         // SAFETY: the metadata must not be used after this. `self` is its only owner.
         unsafe { librdkafka::rd_kafka_metadata_destroy(self.0.as_ptr()) };
     }
+}
+
+/// Registers [`on_response`] with a client that is being created.
+///
+/// # Safety
+///
+/// Only librdkafka may call this, with the `opaque` pointer that `Client::new` has registered.
+unsafe extern "C" fn on_new(
+    native: *mut librdkafka::rd_kafka_t,
+    _: *const librdkafka::rd_kafka_conf_t,
+    opaque: *mut c_void,
+    _: *mut c_char,
+    _: usize,
+) -> ErrorCode {
+    // SAFETY: librdkafka passes a live handle, and allows this call only from here. `opaque`
+    // outlives the handle, because `Client::drop` destroys the handle first.
+    unsafe {
+        librdkafka::rd_kafka_interceptor_add_on_response_received(
+            native,
+            INTERCEPTOR_NAME.as_ptr(),
+            Some(on_response),
+            opaque,
+        )
+    }
+}
+
+/// Counts the bytes of a response to a fetch, on the thread of its broker.
+///
+/// # Safety
+///
+/// Only librdkafka may call this, with the `opaque` pointer that [`on_new`] has registered.
+unsafe extern "C" fn on_response(
+    _: *mut librdkafka::rd_kafka_t,
+    _socket: c_int,
+    _broker_name: *const c_char,
+    _broker_id: i32,
+    api_key: i16,
+    _api_version: i16,
+    _correlation_id: i32,
+    size: usize,
+    _round_trip_time: i64,
+    _: ErrorCode,
+    opaque: *mut c_void,
+) -> ErrorCode {
+    if api_key == FETCH_API_KEY {
+        // SAFETY: `opaque` is the `CallbackState` of `Client::new`, which outlives the handle.
+        let callback_state = unsafe { &*opaque.cast::<CallbackState>() };
+        callback_state.fetched_bytes.fetch_add(size as u64, Ordering::Relaxed);
+    }
+    RD_KAFKA_RESP_ERR_NO_ERROR
 }
 
 /// librdkafka's error callback, which records the error in the client's [`ConnectionErrors`].

@@ -29,15 +29,7 @@ const DEFAULT_PROPERTIES: [(&str, &str); 2] = [
     ("fetch.wait.max.ms", "100"),
 ];
 
-/// No new fetch starts while this many records wait in a topic's queue, which all its partitions
-/// share.
-const MAX_QUEUED_RECORDS: usize = 16 * 1024;
-
-/// The smallest fetch size of one partition, however many partitions share the total.
-const MIN_BYTES_PER_PARTITION: usize = 32 << 10;
-
 /// The reason why no broker responded to a request.
-#[cfg_attr(not(feature = "librdkafka"), allow(dead_code, reason = "the stand-in never times out"))]
 pub(super) enum RequestError {
     /// The deadline passed. Holds the latest error.
     Timeout(String),
@@ -61,24 +53,6 @@ pub(super) fn bootstrap_servers(properties: &Properties) -> Result<String, Error
         Some(servers) if !servers.is_empty() => Ok(servers.to_string()),
         _ => Err(Error::new("no broker was specified: add one, such as -b localhost:9092")),
     }
-}
-
-/// Returns the properties that limit a fetch, and the queue, to about `total_bytes` for all
-/// partitions together.
-///
-/// librdkafka queues all records of a fetch at once, and needs about 300 bytes for each. A fetch of
-/// tiny records therefore takes 25 times its size in memory.
-pub(super) fn fetch_size_properties(
-    partition_count: usize,
-    total_bytes: usize,
-) -> [(&'static str, String); 3] {
-    let bytes_per_partition = (total_bytes / partition_count.max(1)).max(MIN_BYTES_PER_PARTITION);
-    [
-        ("queued.min.messages", MAX_QUEUED_RECORDS.to_string()),
-        // librdkafka also derives the default of `fetch.max.bytes` from this property.
-        ("queued.max.messages.kbytes", (total_bytes >> 10).to_string()),
-        ("fetch.message.max.bytes", bytes_per_partition.to_string()),
-    ]
 }
 
 /// Returns the user's properties, completed with [`DEFAULT_PROPERTIES`] and `defaults`.

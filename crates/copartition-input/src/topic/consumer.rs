@@ -3,9 +3,6 @@
 //! The `rdkafka` crate can read only as part of a consumer group. It then looks up the group's
 //! coordinator, which makes the broker create `__consumer_offsets`. The simple consumer needs no
 //! group, and returns records in batches.
-//!
-//! The readers import the wrappers only through this module, because `no_consumer.rs` replaces it
-//! in a build without librdkafka. Keep the signatures of the two files the same.
 
 use std::ffi::{CStr, CString, c_int, c_void};
 use std::ops::ControlFlow;
@@ -16,9 +13,8 @@ use std::time::Duration;
 use rdkafka_sys as librdkafka;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
-pub(super) use super::client::Client;
 use super::client::{
-    error_message, read_error_code, simplify_message, string_from_ptr, to_timeout_ms,
+    Client, error_message, read_error_code, simplify_message, string_from_ptr, to_timeout_ms,
 };
 
 /// The `time` argument of `fetch_offsets` that requests each partition's first offset. It is also

@@ -6,8 +6,9 @@ use copartition::PartitionCount;
 use copartition_analysis::{CoordinatorInfo, Error};
 use copartition_login::Properties;
 
+use super::client::Client;
 use super::connection::{CONSUMER_OFFSETS_TOPIC, FORCED_PROPERTIES, bootstrap_servers};
-use super::consumer::{Client, Consumer};
+use super::consumer::Consumer;
 
 /// Returns a consumer group's coordinator, and the partition count and the leaders of
 /// `__consumer_offsets`.

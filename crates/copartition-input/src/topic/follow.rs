@@ -4,6 +4,7 @@
 //! each topic is in a [`FollowedTopic`]. The caller alternates between reading records from these
 //! and calling [`TopicFollower::refresh`].
 
+use std::cmp::Reverse;
 use std::collections::{HashSet, VecDeque};
 use std::rc::Rc;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
@@ -12,10 +13,10 @@ use copartition::PartitionCount;
 use copartition_analysis::Error;
 use copartition_login::Properties;
 
-use super::connection::{
-    FORCED_PROPERTIES, RequestError, bootstrap_servers, build_client_config, fetch_size_properties,
-};
-use super::consumer::{Client, Consumer, LATEST_OFFSET};
+use super::client::Client;
+use super::connection::{FORCED_PROPERTIES, RequestError, bootstrap_servers, build_client_config};
+use super::consumer::{Consumer, LATEST_OFFSET};
+use super::fetch_size::{FetchSize, TRIAL_PROPERTIES};
 use super::followed_topic::FollowedTopic;
 use super::topic_filter::TopicFilter;
 
@@ -41,11 +42,12 @@ pub struct FollowRequest {
 ///
 /// Read-only: joins no consumer group, and commits, creates and writes nothing.
 pub struct TopicFollower {
-    /// The client for metadata and offset requests. A broker handles the requests of a connection
+    /// The client for metadata, offsets and trial fetches. A broker handles the requests of a connection
     /// in order, so on `fetch_client` they would wait behind fetches.
     admin_client: Rc<Client>,
     /// The client that fetches records, or `None` if the next `refresh` must create a new one.
     fetch_client: Option<Rc<Client>>,
+    fetch_size: FetchSize,
     properties: Properties,
     filter: TopicFilter,
     topics: Vec<FollowedTopic>,
@@ -81,6 +83,9 @@ const FOLLOWER_PROPERTIES: [(&str, &str); 2] = [
 /// fixed memory limit, which must also hold while it catches up.
 const BYTES_PER_FETCH: usize = 1 << 20;
 
+/// One refresh makes a trial fetch for this many topics, each of which takes a round trip.
+const TRIALS_PER_REFRESH: usize = 8;
+
 /// No further topic is added to a request for offsets once it has this many partitions.
 const PARTITIONS_PER_REQUEST: u32 = 256;
 
@@ -98,12 +103,13 @@ impl TopicFollower {
         let servers = bootstrap_servers(&properties)?;
         let opened_at = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let filter = TopicFilter::parse(topics)?;
-        let (admin_client, ignored_properties) = connect(&properties, &[])?;
+        let (admin_client, ignored_properties) = connect(&properties, &[], &TRIAL_PROPERTIES)?;
         let listed = list_matching_topics(&admin_client, &filter, &servers, timeout)?;
 
         let mut follower = Self {
             admin_client,
             fetch_client: None,
+            fetch_size: FetchSize::new(BYTES_PER_FETCH),
             properties,
             filter,
             topics: Vec::new(),
@@ -182,6 +188,7 @@ impl TopicFollower {
         self.update_descriptions(all_topics);
         if all_topics {
             self.update_offsets();
+            self.update_fetch_size();
         }
 
         let client = match &self.fetch_client {
@@ -190,12 +197,28 @@ impl TopicFollower {
             None => {
                 self.topics.iter_mut().for_each(FollowedTopic::stop);
                 let counts = self.topics.iter().map(|topic| topic.partition_count().get() as usize);
-                let fetch_properties = fetch_size_properties(counts.sum(), BYTES_PER_FETCH);
-                self.fetch_client.insert(connect(&self.properties, &fetch_properties)?.0)
+                let fetch_properties = self.fetch_size.to_properties(counts.sum());
+                self.fetch_client.insert(connect(&self.properties, &fetch_properties, &[])?.0)
             }
         };
         self.topics.iter_mut().for_each(|topic| topic.start(client));
         Ok(())
+    }
+
+    /// Fits the fetch size to the topics with the largest backlogs that have had no trial fetch. If
+    /// the size shrinks, the fetching client must be replaced.
+    fn update_fetch_size(&mut self) {
+        let topics = self.topics.iter_mut();
+        let mut topics: Vec<_> =
+            topics.filter_map(|topic| Some((topic.unmeasured_backlog()?, topic))).collect();
+        topics.sort_by_key(|(backlog, _)| Reverse(*backlog));
+        for (_, topic) in topics.into_iter().take(TRIALS_PER_REFRESH) {
+            let fetch_size = topic.fit_fetch_size(self.fetch_size, &self.admin_client);
+            if fetch_size != self.fetch_size {
+                self.fetch_size = fetch_size;
+                self.fetch_client = None;
+            }
+        }
     }
 
     /// Describes all topics, or only those from which records were read since their last
@@ -312,13 +335,13 @@ impl TopicFollower {
 }
 
 /// Creates a client, and returns it with the properties that it has ignored. The user's
-/// `properties` override `defaults`.
+/// `properties` override `defaults`, and `forced` overrides both.
 fn connect(
     properties: &Properties,
     defaults: &[(&str, String)],
+    forced: &[(&str, &str)],
 ) -> Result<(Rc<Client>, Vec<String>), Error> {
-    let forced_properties: Vec<_> =
-        FORCED_PROPERTIES.into_iter().chain(FOLLOWER_PROPERTIES).collect();
+    let forced_properties = [&FORCED_PROPERTIES, FOLLOWER_PROPERTIES.as_slice(), forced].concat();
     Client::new(&build_client_config(properties, defaults)?, &forced_properties).map_err(Error::new)
 }
 

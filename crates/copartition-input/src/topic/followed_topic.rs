@@ -5,7 +5,7 @@
 //! records* are records from before the requested start. They are read only so that the caller can
 //! learn how the topic is partitioned.
 
-use std::ops::ControlFlow;
+use std::ops::{ControlFlow, Range};
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -13,8 +13,11 @@ use copartition::PartitionCount;
 use copartition_analysis::TopicSettings;
 use copartition_analysis::records::Batch;
 
+use super::client::Client;
 use super::connection::UNKNOWN_TOPIC_MESSAGE;
-use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET};
+use super::consumer::{Consumer, ConsumerEvent, EARLIEST_OFFSET};
+use super::fetch_size::{FetchSize, MIN_OFFSETS_FOR_TRIAL};
+use super::offset_range::offset_count;
 use super::reader::MAX_CONFIG_TIMEOUT;
 use super::reader::push_message;
 use super::topic_description::TopicDescription;
@@ -43,6 +46,8 @@ pub struct FollowedTopic {
     /// Whether records were read since the last description. See [`is_checked`](Self::is_checked).
     has_unchecked_records: bool,
     is_recreated: bool,
+    /// Whether the fetch size was fitted to this topic's records.
+    has_fitted_fetch_size: bool,
 }
 
 /// The reading position and the fetch status of one partition.
@@ -79,6 +84,7 @@ impl FollowedTopic {
             has_offsets_error: false,
             has_unchecked_records: false,
             is_recreated: false,
+            has_fitted_fetch_size: false,
         }
     }
 
@@ -316,6 +322,28 @@ impl FollowedTopic {
         for (partition, end) in self.partitions.iter_mut().zip(ends.unwrap_or_default()) {
             partition.end = end.unwrap_or(0);
         }
+    }
+
+    /// Returns the number of unread offsets, if they are enough to need a trial fetch and the topic
+    /// has not had one.
+    pub(super) fn unmeasured_backlog(&self) -> Option<u64> {
+        let backlog = self.unread_ranges().iter().map(offset_count).fold(0, u64::saturating_add);
+        let needs_trial = backlog >= MIN_OFFSETS_FOR_TRIAL && !self.has_fitted_fetch_size;
+        (needs_trial && self.has_all_leaders()).then_some(backlog)
+    }
+
+    /// Returns `size`, or a smaller one if this topic's records need that. `client` makes the trial.
+    pub(super) fn fit_fetch_size(&mut self, size: FetchSize, client: &Rc<Client>) -> FetchSize {
+        self.has_fitted_fetch_size = true;
+        match Consumer::new(client, &self.name) {
+            Ok(mut consumer) => size.fit_to_topic(&mut consumer, &self.unread_ranges()),
+            Err(_) => size,
+        }
+    }
+
+    fn unread_ranges(&self) -> Vec<Range<i64>> {
+        let unread = |partition: &PartitionState| partition.next_offset.unwrap_or(0)..partition.end;
+        self.partitions.iter().map(unread).collect()
     }
 
     /// Stops fetching. Queued records are discarded, and fetched again after

@@ -46,6 +46,10 @@ impl LeaderMonitor {
         &self.consumer
     }
 
+    pub(super) fn consumer_mut(&mut self) -> &mut Consumer {
+        &mut self.consumer
+    }
+
     /// Returns whether the last [`probe`](Self::probe) got no response.
     pub(super) fn is_waiting(&self) -> bool {
         self.is_waiting

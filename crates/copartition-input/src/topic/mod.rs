@@ -7,35 +7,27 @@
 //!   reads one of these samples, and `sample_plan` chooses its offsets.
 //! - [`TopicFollower`] (`follow`) follows topics as they grow, with a [`FollowedTopic`] for each.
 //!
-//! The readers contain no unsafe code. They use the wrappers around librdkafka in `client`,
-//! `consumer` and the other modules that need the `librdkafka` feature. Without that feature,
-//! `no_consumer.rs` replaces all wrappers, and opening a reader fails with a hint.
+//! The readers contain no unsafe code. They use the wrappers around librdkafka in `client`, `consumer`
+//! and `admin`.
 
-#[cfg(feature = "librdkafka")]
 mod admin;
-#[cfg(feature = "librdkafka")]
 mod client;
 mod connection;
-#[cfg_attr(not(feature = "librdkafka"), path = "no_consumer.rs")]
 mod consumer;
 mod coordinator;
-#[cfg(feature = "librdkafka")]
 mod describe_topics;
-#[cfg(feature = "librdkafka")]
 mod error_buffer;
+mod fetch_size;
 mod follow;
 mod followed_topic;
 mod leader_monitor;
-#[cfg(feature = "librdkafka")]
 mod multi_topic_offsets;
 mod multi_topic_sampler;
-#[cfg(feature = "librdkafka")]
 mod name_suggestion;
 mod offset_range;
 mod reader;
 mod sample;
 mod sample_plan;
-#[cfg(feature = "librdkafka")]
 mod token;
 mod topic_description;
 mod topic_filter;

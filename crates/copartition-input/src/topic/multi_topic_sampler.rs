@@ -21,8 +21,9 @@ use std::time::{Duration, Instant};
 use copartition_analysis::Error;
 use copartition_login::{ClientConfig, Properties};
 
+use super::client::Client;
 use super::connection::{FORCED_PROPERTIES, bootstrap_servers, build_client_config};
-use super::consumer::{Client, Consumer, EARLIEST_OFFSET, LATEST_OFFSET};
+use super::consumer::{Consumer, EARLIEST_OFFSET, LATEST_OFFSET};
 use super::leader_monitor::{LeaderMonitor, waiting_note};
 use super::sample::{PendingTopic, TopicSample, TopicSampler};
 use super::topic_filter::TopicFilter;
@@ -100,7 +101,9 @@ const FETCH_DEFAULTS: [(&str, &str); 5] = [
     // A broker handles one fetch at a time. While it waits for new records in a partition that is
     // at its end, the next topic cannot be fetched.
     ("fetch.wait.max.ms", "5"),
-    ("fetch.message.max.bytes", "65536"),
+    // A trial fetch for each topic would take longer than many samples. This size fits in memory
+    // even if it expands 6,000 times.
+    ("fetch.message.max.bytes", "40960"),
     ("fetch.max.bytes", "2097152"),
     // Each topic has a queue of its own.
     ("queued.min.messages", "1000"),

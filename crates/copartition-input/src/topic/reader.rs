@@ -11,20 +11,21 @@ use std::time::{Duration, Instant};
 use copartition::PartitionCount;
 use copartition_analysis::SOURCE_PARTITION_HEADERS;
 use copartition_analysis::records::{
-    Batch, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordMetadata, RecordSource,
-    SourceInfo,
+    Batch, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordFilter, RecordMetadata,
+    RecordSource, SourceInfo,
 };
 use copartition_analysis::{Error, TopicSettings};
 use copartition_login::Properties;
 
-use super::connection::{
-    FORCED_PROPERTIES, bootstrap_servers, build_client_config, fetch_size_properties,
-};
-use super::consumer::{Client, Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message};
+use super::client::Client;
+use super::connection::{FORCED_PROPERTIES, bootstrap_servers, build_client_config};
+use super::consumer::{Consumer, ConsumerEvent, EARLIEST_OFFSET, LATEST_OFFSET, Message};
+use super::fetch_size::{FetchSize, TRIAL_PROPERTIES};
 use super::leader_monitor::{LeaderMonitor, METADATA_TIMEOUT};
 use super::offset_range::{OffsetRange, offset_count};
 use super::transactions::{HighWatermarks, POLL_INTERVAL};
 use super::value_field::extract_value_field;
+use crate::FEWER_LABELS_HINT;
 
 /// The arguments of [`TopicReader::open`]: which records of a topic to read.
 #[derive(Clone)]
@@ -38,6 +39,8 @@ pub struct TopicRequest {
     pub offsets: OffsetRange,
     /// What to group records by.
     pub group_by: Option<LabelSource>,
+    /// The filter that the caller will apply. Records outside its period get no label.
+    pub filter: RecordFilter,
     /// How long the cluster may take to respond at first.
     pub timeout: Duration,
     /// How long a partition's leader may be unavailable once the cluster has responded.
@@ -127,6 +130,7 @@ impl TopicReader {
             properties,
             offsets,
             group_by,
+            filter,
             timeout,
             leader_timeout,
             print_note,
@@ -134,8 +138,9 @@ impl TopicReader {
         let servers = bootstrap_servers(&properties)?;
         let forced_properties: Vec<_> =
             FORCED_PROPERTIES.into_iter().chain(READER_PROPERTIES).collect();
+        let monitor_properties = [forced_properties.as_slice(), &TRIAL_PROPERTIES].concat();
         let (client, ignored_properties) =
-            Client::new(&build_client_config(&properties, &[])?, &forced_properties)
+            Client::new(&build_client_config(&properties, &[])?, &monitor_properties)
                 .map_err(Error::new)?;
         let consumer = Consumer::new(&client, &topic).map_err(Error::new)?;
 
@@ -163,20 +168,22 @@ impl TopicReader {
         let partitions = resolve_partitions(&mut monitor, count, &offsets, &high_watermarks)
             .map_err(topic_error)?;
 
-        // The fetch size depends on the number of partitions to read, which is known only now. A
+        // The fetch size depends on the records to read, which are known only now. A
         // client's configuration cannot be changed, so a second client fetches the records.
         let active_count = partitions.iter().filter(|partition| partition.is_active).count();
-        let client_config = build_client_config(
-            &properties,
-            &fetch_size_properties(active_count, BYTES_PER_FETCH),
-        )?;
+        let unread: Vec<_> = partitions.iter().map(|partition| partition.range.clone()).collect();
+        let fetch_size =
+            FetchSize::new(BYTES_PER_FETCH).fit_to_topic(monitor.consumer_mut(), &unread);
+        let client_config =
+            build_client_config(&properties, &fetch_size.to_properties(active_count))?;
         let (client, _) = Client::new(&client_config, &forced_properties).map_err(Error::new)?;
         let consumer = Consumer::new(&client, &topic).map_err(Error::new)?;
 
         Ok(Self {
             labels: LabelInterner::new(group_by.as_ref(), &topic, "a live topic", |source| {
                 matches!(source, LabelSource::Header(_) | LabelSource::Hour | LabelSource::Field(_))
-            })?,
+            })?
+            .with_filter(filter),
             label_header: to_label_header(group_by, &topic)?,
             name: topic,
             servers,
@@ -429,6 +436,9 @@ impl RecordSource for TopicReader {
                 format_args!("partition {partition}: {error}"),
             ));
         }
+        labels
+            .require_all_labels(FEWER_LABELS_HINT)
+            .map_err(|error| Error::in_source(&self.name, error))?;
         for partition in finished {
             consumer.stop_partition(partition);
         }

@@ -91,9 +91,9 @@ impl KeyStore {
             return Err(KeyStoreError::Jceks);
         }
 
-        let text = String::from_utf8_lossy(bytes);
+        let text = text_file::decode(bytes);
         if text.contains("-----BEGIN ") {
-            Ok(Self { pem: Some(text.into()), ..Self::default() })
+            Ok(Self { pem: Some(text), ..Self::default() })
         } else if bytes.first() == Some(&DER_SEQUENCE_TAG) {
             pkcs12::parse(bytes, password.unwrap_or_default())
         } else {

@@ -3,20 +3,15 @@
 //! A PKCS12 file is an unordered set of *bags*, each of which holds a private key or a certificate.
 //! This module rebuilds each key's certificate chain from them.
 
-use der::asn1::AnyRef;
-use der::{Decode, TagNumber, Tagged};
 use p12_keystore::error::Error;
 use p12_keystore::{Certificate, CertificateBag, Pkcs12Archive, Pkcs12Limits, PrivateKeyBag};
+use x509_parser::extensions::ParsedExtension;
+use x509_parser::parse_x509_certificate;
 
 use super::{KeyEntry, KeyStore, KeyStoreError, PrivateKey};
 
 /// The longest certificate chain that is built. Java accepts no longer chain in a handshake.
 const MAX_CHAIN_LENGTH: usize = 10;
-
-/// The object identifier 2.5.29.14 in DER: the extension that identifies a certificate's own key.
-const SUBJECT_KEY_ID: &[u8] = &[0x55, 29, 14];
-/// The object identifier 2.5.29.35 in DER: the extension that identifies the issuer's key.
-const AUTHORITY_KEY_ID: &[u8] = &[0x55, 29, 35];
 
 /// Parses and decrypts a PKCS12 file.
 pub(super) fn parse(bytes: &[u8], password: &str) -> Result<KeyStore, KeyStoreError> {
@@ -81,48 +76,40 @@ fn find_issuer<'a>(
     certificate: &Certificate,
     bags: &'a [CertificateBag],
 ) -> Option<&'a Certificate> {
-    let issuer_key_id = authority_key_id(certificate);
+    let issuer_key_id = read_key_ids(certificate).authority;
     let candidates = bags
         .iter()
         .map(|bag| &bag.cert)
         .filter(|candidate| candidate.subject() == certificate.issuer());
-    candidates.min_by_key(|candidate| {
-        match (issuer_key_id, find_extension(candidate, SUBJECT_KEY_ID)) {
-            (Some(expected), Some(actual)) if expected == actual.value() => KeyIdMatch::Same,
-            (Some(_), Some(_)) => KeyIdMatch::Different,
-            _ => KeyIdMatch::Unknown,
-        }
+    candidates.min_by_key(|candidate| match (issuer_key_id, read_key_ids(candidate).subject) {
+        (Some(expected), Some(actual)) if expected == actual => KeyIdMatch::Same,
+        (Some(_), Some(_)) => KeyIdMatch::Different,
+        _ => KeyIdMatch::Unknown,
     })
 }
 
-/// Returns the identifier of the key that has signed a certificate. It is the field with the tag 0
-/// in the authority key identifier extension.
-fn authority_key_id(certificate: &Certificate) -> Option<&[u8]> {
-    let fields = sequence_fields(find_extension(certificate, AUTHORITY_KEY_ID)?);
-    fields.into_iter().find(|field| field.tag().number() == TagNumber(0)).map(AnyRef::value)
+/// The key identifiers in a certificate's extensions, each of which is optional.
+#[derive(Default)]
+struct KeyIds<'a> {
+    /// The identifier of the certificate's own key.
+    subject: Option<&'a [u8]>,
+    /// The identifier of the key that has signed the certificate.
+    authority: Option<&'a [u8]>,
 }
 
-/// Returns the value of a certificate's extension. RFC 5280, section 4.1, defines the structure.
-fn find_extension<'a>(certificate: &'a Certificate, object_id: &[u8]) -> Option<AnyRef<'a>> {
-    // The first field of a certificate is the signed part, whose last field wraps the extensions.
-    let signed_part = *sequence_fields(AnyRef::from_der(certificate.as_der()).ok()?).first()?;
-    let extensions = sequence_fields(unwrap_last_field(signed_part)?);
-
-    // The first field of an extension is its object identifier, and the last wraps its value.
-    let extension = extensions.into_iter().find(|extension| {
-        sequence_fields(*extension).first().is_some_and(|id| id.value() == object_id)
-    })?;
-    unwrap_last_field(extension)
-}
-
-/// Parses the content of a DER sequence's last field as another DER value.
-fn unwrap_last_field(sequence: AnyRef<'_>) -> Option<AnyRef<'_>> {
-    AnyRef::from_der(sequence_fields(sequence).pop()?.value()).ok()
-}
-
-/// Returns the fields of a DER sequence, or nothing if the value is not a valid sequence.
-fn sequence_fields(sequence: AnyRef<'_>) -> Vec<AnyRef<'_>> {
-    sequence.decode_as().unwrap_or_default()
+fn read_key_ids(certificate: &Certificate) -> KeyIds<'_> {
+    let mut ids = KeyIds::default();
+    let Ok((_, parsed)) = parse_x509_certificate(certificate.as_der()) else { return ids };
+    for extension in parsed.extensions() {
+        match extension.parsed_extension() {
+            ParsedExtension::SubjectKeyIdentifier(id) => ids.subject = Some(id.0),
+            ParsedExtension::AuthorityKeyIdentifier(authority) => {
+                ids.authority = authority.key_identifier.as_ref().map(|id| id.0);
+            }
+            _ => {}
+        }
+    }
+    ids
 }
 
 /// Returns the subject and the issuer of a certificate in DER, such as `CN=issuing` and `CN=root`.

@@ -6,13 +6,15 @@ import json
 import os
 import queue
 import re
+import select
 import signal
+import socket
 import subprocess
 import threading
 import time
 import urllib.request
 import uuid
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import kafka_broker
@@ -166,6 +168,28 @@ def kcat(topic, keys):
     lines = "".join(f"{key}:0\n" for key in keys)
     command = [kcat_program(), "-P", "-b", topic.bootstrap_servers, "-t", topic.name, "-K:"]
     subprocess.run(command, input=lines, text=True, check=True, timeout=SECONDS)
+
+
+def test_a_scrape_is_served_beside_idle_clients_and_may_have_a_query_or_no_body(own, own_admin):
+    topic = new_topic(own, own_admin, f"orders-{uuid.uuid4().hex}", 1)
+    with watching(own, "-t", topic.name) as watch, ExitStack() as stack:
+
+        def connect():
+            return stack.enter_context(socket.create_connection(("127.0.0.1", watch.port), SECONDS))
+
+        def request(line):
+            client = connect()
+            client.sendall(line + b" HTTP/1.1\r\n\r\n")
+            return client.makefile("rb").read()
+
+        idle = [connect() for _ in range(6)]
+        assert request(b"GET /metrics?x=1").endswith(b"# EOF\n")
+        # A server that took one client at a time would have dropped these by now.
+        assert len(select.select(idle, [], [], 0)[0]) < len(idle)
+
+        head = request(b"HEAD /metrics")
+        assert head.startswith(b"HTTP/1.1 200") and head.endswith(b"\r\n\r\n")
+        assert request(b"GET /metrics2").startswith(b"HTTP/1.1 404")
 
 
 def test_a_wrong_producer_is_found_by_its_client_and_counted(own, own_admin):
