@@ -25,9 +25,8 @@ pub const IDENTIFY_KEY_MEMORY: usize = 64 << 20;
 /// find topics that share keys.
 pub const SCAN_KEY_MEMORY: usize = 32 << 20;
 
-/// The largest partition count for which per-partition counters are kept. A whole Kafka cluster has
-/// fewer partitions.
-pub const MAX_COUNTED_PARTITIONS: u32 = 1 << 20;
+/// The largest partition count for which per-partition counters are kept.
+pub const MAX_COUNTED_PARTITIONS: u32 = copartition::PartitionCount::MAX_COUNTED;
 
 /// The maximum number of records that `find` lists in one result.
 pub const MAX_LISTED_RECORDS: usize = 100_000;

@@ -246,6 +246,14 @@ impl<'a> KeySet<'a> {
             .any(|other| other == counterpart)
     }
 
+    /// Returns whether only a sample is kept of the keys with a partial spelling, such as JSON
+    /// escapes. Their matches can then be missed, even if all other matches are found.
+    pub(super) fn is_partial_spelling_sampled(&self) -> bool {
+        let mut samples =
+            self.observed.census().into_iter().flat_map(|census| census.forms.samples());
+        samples.any(|sample| sample.has_partial_spelling() && sample.rate() < 1.0)
+    }
+
     /// Counts the topic's keys that satisfy `predicate`, or extrapolates that count.
     pub(super) fn count_keys(&self, predicate: impl Fn(&[u8]) -> bool) -> f64 {
         let keys = self.sampled_keys().filter(|(key, _)| predicate(key));

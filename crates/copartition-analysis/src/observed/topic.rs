@@ -8,6 +8,7 @@
 //! each partition and *label*, the value by which the user groups records, such as a header.
 
 use copartition::PartitionCount;
+use hashbrown::HashMap;
 
 use super::census::{Census, CensusOptions};
 use super::metadata::TopicMetadata;
@@ -135,9 +136,14 @@ impl ObservedTopic {
 
         // Each source numbers its labels itself. This maps its numbers to indexes of `self.labels`.
         let mut label_indexes: Vec<u32> = Vec::new();
+        let known_labels: HashMap<String, u32> = self.labels.iter().cloned().zip(0..).collect();
         while source.read(&mut batch)? {
             for label in source.info().labels.iter().skip(label_indexes.len()) {
-                label_indexes.push(intern_label(&mut self.labels, label));
+                let index = known_labels.get(label).copied().unwrap_or_else(|| {
+                    self.labels.push(label.clone());
+                    self.labels.len() as u32 - 1
+                });
+                label_indexes.push(index);
             }
             self.add_checked_batch(&name, &batch, |label| {
                 label_indexes.get(label as usize).copied()
@@ -550,13 +556,4 @@ impl ObservedTopic {
     pub(crate) fn is_in_sample(&self, key: &[u8]) -> bool {
         self.stored_sample().contains_key(key)
     }
-}
-
-/// Returns the index of `label` in `labels`, after appending it if it is new.
-fn intern_label(labels: &mut Vec<String>, label: &str) -> u32 {
-    let index = labels.iter().position(|known| known == label).unwrap_or_else(|| {
-        labels.push(label.to_string());
-        labels.len() - 1
-    });
-    index as u32
 }

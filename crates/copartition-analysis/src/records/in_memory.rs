@@ -94,6 +94,7 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> RecordSource for InMe
         batch.clear();
         let Self { name, labels, next_index, key_fidelity, fill } = self;
         fill(&mut RecordWriter { name, batch, labels, next_index, key_fidelity })?;
+        self.labels.require_all_labels("pass fewer records, or coarser labels")?;
         Ok(!batch.is_empty())
     }
 
@@ -109,8 +110,8 @@ impl<F: FnMut(&mut RecordWriter<'_>) -> Result<(), Error>> RecordSource for InMe
 impl RecordWriter<'_> {
     /// Adds a record. `key`, `partition` and `weight` are as in [`Record`](super::Record).
     ///
-    /// `label` replaces the label in `metadata`. After 1000 distinct labels, all further ones are
-    /// merged into one. A negative offset or timestamp means that there is none, as in Kafka. A
+    /// `label` replaces the label in `metadata`. With more than 1,000 distinct labels, reading
+    /// the source fails. A negative offset or timestamp means that there is none, as in Kafka. A
     /// timestamp may have any unit of [`epoch_to_millis`].
     pub fn push(
         &mut self,

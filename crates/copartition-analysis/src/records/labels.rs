@@ -5,20 +5,22 @@
 
 use hashbrown::HashMap;
 
-use super::LabelSource;
+use super::{LabelSource, RecordFilter};
 use crate::arguments::format_timestamp;
 use crate::error::Error;
 use crate::key::redacted_digest;
 
-/// The number of distinct labels after which all further ones become [`OTHER_LABELS`]. A header
-/// with a new value in every record is useless as a label, and must not take all memory.
+/// The most distinct headers, fields or producer ids. A header with a new value in every record is
+/// useless as a label, and must not take all memory.
 const MAX_LABELS: usize = 1000;
+
+/// The most distinct hours, which cover 11 years.
+const MAX_HOURS: usize = 100_000;
 
 /// The length to which a label is truncated.
 const MAX_LABEL_BYTES: usize = 1000;
 
 // The placeholder labels.
-const OTHER_LABELS: &[u8] = b"(others)";
 const NO_HEADER: &[u8] = b"(no such header)";
 const NO_FIELD: &[u8] = b"(no such field)";
 const NO_PRODUCER_ID: &[u8] = b"(no producer id)";
@@ -36,6 +38,10 @@ pub struct LabelInterner {
     /// The previous record's hour since 1970, and that hour's index. The next record usually has
     /// the same hour, which then need not be formatted again.
     previous_hour: Option<(i64, u32)>,
+    /// A record outside this filter's period gets no label, so that it does not use up the limit.
+    filter: RecordFilter,
+    /// Whether a record has got no label because there are too many.
+    has_exceeded_limit: bool,
 }
 
 impl LabelInterner {
@@ -81,7 +87,37 @@ impl LabelInterner {
 
     /// Creates an interner for an input that is known to have `label_source`.
     pub fn new_unchecked(label_source: Option<LabelSource>) -> Self {
-        Self { label_source, texts: Vec::new(), indexes: HashMap::new(), previous_hour: None }
+        Self {
+            label_source,
+            texts: Vec::new(),
+            indexes: HashMap::new(),
+            previous_hour: None,
+            filter: RecordFilter::default(),
+            has_exceeded_limit: false,
+        }
+    }
+
+    /// Leaves the records without a label that `filter` will drop for their timestamps.
+    #[must_use]
+    pub fn with_filter(self, filter: RecordFilter) -> Self {
+        Self { filter, ..self }
+    }
+
+    /// Checks that every record so far has got its label. `hint` says how to get fewer labels.
+    ///
+    /// # Errors
+    ///
+    /// There are more than 1,000 labels, or more than 100,000 hours.
+    pub fn require_all_labels(&self, hint: &str) -> Result<(), Error> {
+        if !self.has_exceeded_limit {
+            return Ok(());
+        }
+        let limit = self.limit();
+        Err(Error::new(format_args!("the records have more than {limit} different labels: {hint}")))
+    }
+
+    fn limit(&self) -> usize {
+        if matches!(self.label_source, Some(LabelSource::Hour)) { MAX_HOURS } else { MAX_LABELS }
     }
 
     /// Returns what the records are grouped by.
@@ -94,52 +130,60 @@ impl LabelInterner {
         &self.texts
     }
 
-    /// Returns the index of a record's label, or `None` if records are not grouped.
+    /// Returns the index of a record's label, or `None` if records are not grouped, or if there are
+    /// [too many labels](Self::require_all_labels).
     ///
     /// `value` is the record's header, field or producer id, if it has the one that is asked for.
     pub fn intern(&mut self, timestamp: Option<i64>, value: Option<&[u8]>) -> Option<u32> {
-        Some(match self.label_source.as_ref()? {
+        let label_source = self.label_source.as_ref()?;
+        if timestamp.is_some_and(|timestamp| !self.filter.contains_time(timestamp)) {
+            return None;
+        }
+        match label_source {
             LabelSource::Header(_) => self.intern_text(value.unwrap_or(NO_HEADER)),
             LabelSource::Field(_) => self.intern_text(value.unwrap_or(NO_FIELD)),
             LabelSource::ProducerId => self.intern_text(value.unwrap_or(NO_PRODUCER_ID)),
             LabelSource::Hour => self.intern_hour(timestamp),
-        })
+        }
     }
 
     /// Replaces a label from a header or a field with a digest, because it may contain a key.
     /// Placeholders such as `(no such header)` are returned unchanged.
     pub(crate) fn redact(label: &str) -> String {
         match label.as_bytes() {
-            OTHER_LABELS | NO_HEADER | NO_FIELD => label.into(),
+            NO_HEADER | NO_FIELD => label.into(),
             value => redacted_digest(value),
         }
     }
 
-    fn intern_hour(&mut self, timestamp: Option<i64>) -> u32 {
+    fn intern_hour(&mut self, timestamp: Option<i64>) -> Option<u32> {
         let Some(timestamp) = timestamp else { return self.intern_text(NO_TIMESTAMP) };
         let hour = timestamp.div_euclid(MILLIS_PER_HOUR);
         if let Some((previous_hour, index)) = self.previous_hour
             && previous_hour == hour
         {
-            return index;
+            return Some(index);
         }
 
-        let index = self.intern_text(format_hour(hour).as_bytes());
+        let index = self.intern_text(format_hour(hour).as_bytes())?;
         self.previous_hour = Some((hour, index));
-        index
+        Some(index)
     }
 
-    fn intern_text(&mut self, label: &[u8]) -> u32 {
+    fn intern_text(&mut self, label: &[u8]) -> Option<u32> {
         let label = label.get(..MAX_LABEL_BYTES).unwrap_or(label);
         if let Some(&index) = self.indexes.get(label) {
-            return index;
+            return Some(index);
         }
 
-        let label = if self.texts.len() < MAX_LABELS { label } else { OTHER_LABELS };
-        *self.indexes.entry(label.to_vec()).or_insert_with(|| {
-            self.texts.push(String::from_utf8_lossy(label).into_owned());
-            (self.texts.len() - 1) as u32
-        })
+        if self.texts.len() >= self.limit() {
+            self.has_exceeded_limit = true;
+            return None;
+        }
+        let index = self.texts.len() as u32;
+        self.texts.push(String::from_utf8_lossy(label).into_owned());
+        self.indexes.insert(label.to_vec(), index);
+        Some(index)
     }
 }
 
@@ -185,15 +229,22 @@ mod tests {
     }
 
     #[test]
-    fn labels_after_the_first_thousand_are_merged_into_others() -> Result<(), Error> {
-        let mut labels = new_interner(&LabelSource::Field("f".into()))?;
-        for number in 0..5000_u32 {
-            let index = labels.intern(None, Some(number.to_string().as_bytes()));
-            assert_eq!(index, Some(number.min(1000)));
+    fn the_limit_is_1000_labels_or_100000_hours() -> Result<(), Error> {
+        for (source, limit) in
+            [(LabelSource::Field("f".into()), 1000), (LabelSource::Hour, 100_000)]
+        {
+            let mut labels = new_interner(&source)?;
+            let intern = |labels: &mut LabelInterner, number: u32| {
+                let time = i64::from(number) * MILLIS_PER_HOUR;
+                labels.intern(Some(time), Some(number.to_string().as_bytes()))
+            };
+            for number in (0..limit).chain([7]) {
+                assert_eq!(intern(&mut labels, number), Some(number));
+            }
+            labels.require_all_labels("")?;
+            assert_eq!(intern(&mut labels, limit), None);
+            assert!(labels.require_all_labels("").is_err());
         }
-        assert_eq!(labels.texts().len(), 1001);
-        assert_eq!(labels.texts().last().map(String::as_str), Some("(others)"));
-        assert_eq!(labels.intern(None, Some(b"7")), Some(7));
         Ok(())
     }
 

@@ -56,6 +56,17 @@ pub(super) fn ids_in_two_forms_are_counted(scale: Scale) -> TestResult {
     Ok(())
 }
 
+pub(super) fn few_ids_without_escapes_are_no_exact_count(scale: Scale) -> TestResult {
+    // Only the ids without an accent are so few that all of them are kept.
+    let with_accent = (0..scale.keys).map(|id| escaped(id * ACCENT_INTERVAL));
+    let without_accent = (1..ACCENT_INTERVAL).flat_map(|id| [escaped(id), text(id)]);
+    let identified = scale.identify(&write_keys(with_accent.chain(without_accent)))?;
+
+    let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
+    assert!(found.estimated);
+    Ok(())
+}
+
 pub(super) fn ids_in_two_spellings_are_counted(scale: Scale) -> TestResult {
     let count = scale.keys / 2;
     let capitalize = |id| escaped(id).replace("-m", "-M").replace("-s", "-S");

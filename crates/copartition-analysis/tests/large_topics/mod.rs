@@ -79,6 +79,7 @@ test_at_each_scale! {
     placement::offsets_order_a_partition_despite_clock_skew,
     dead_letters::split_dead_letters_are_counted,
     escapes::ids_in_two_forms_are_counted,
+    escapes::few_ids_without_escapes_are_no_exact_count,
     escapes::ids_in_two_spellings_are_counted,
     escapes::producer_without_escapes_has_stopped,
     key_forms::rare_second_form_is_counted,

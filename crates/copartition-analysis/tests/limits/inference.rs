@@ -71,15 +71,14 @@ fn the_times_of_a_fault_cover_more_than_4096_occurrences() -> TestResult {
 }
 
 #[test]
-fn labels_beyond_the_first_1000_keep_their_records() -> TestResult {
-    for (labels, others) in [(1000, None), (3000, Some(&2000))] {
+fn labels_beyond_the_first_1000_are_refused() -> TestResult {
+    for (labels, expected) in [(1000, Some(1000)), (1001, None)] {
         let mut rows = place("murmur2", 12, (0..labels).map(|id| format!("user-{}", id % 20)))?;
         for (index, row) in rows.iter_mut().enumerate() {
             row.label = Some(format!("host-{index}"));
         }
-        let records_by_label = identify(12, rows)?.identification.labels;
-        assert_eq!(records_by_label.values().sum::<u64>(), labels);
-        assert_eq!(records_by_label.get("(others)"), others);
+        let identified = identify(12, rows).ok();
+        assert_eq!(identified.map(|result| result.identification.labels.len()), expected);
     }
     Ok(())
 }

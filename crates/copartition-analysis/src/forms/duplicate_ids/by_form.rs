@@ -76,6 +76,8 @@ pub(super) fn find_form_duplicates(
         if let Some(mut duplicates) =
             matches.into_duplicate_ids(matched_groups.each_ref(), pair.has_added_field(), scale)
         {
+            duplicates.is_estimate |= indexed_set.is_partial_spelling_sampled()
+                || other_set.is_partial_spelling_sampled();
             duplicates.both_topics_have_both_forms =
                 is_in_every_topic(indexed) && is_in_every_topic(other);
             all_duplicates.push(duplicates);

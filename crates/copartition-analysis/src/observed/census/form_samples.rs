@@ -92,6 +92,12 @@ impl StratumSample {
         self.keys.len() as f64 / self.rate()
     }
 
+    /// Returns whether the keys have a spelling that only some of a producer's keys get, such as
+    /// JSON escapes.
+    pub(crate) fn has_partial_spelling(&self) -> bool {
+        self.stratum.spellings & partial_spellings() != 0
+    }
+
     /// Returns whether the keys of both samples are serialized alike.
     pub(crate) fn has_same_stratum(&self, other: &Self) -> bool {
         self.stratum == other.stratum

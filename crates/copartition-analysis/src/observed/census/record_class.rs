@@ -7,6 +7,7 @@
 //! Plain counters would not do. If another rule is discovered later, only keys can show how many of
 //! the earlier records fit that rule too.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use copartition::PartitionCount;
@@ -28,6 +29,8 @@ const MAX_BOUNDS_BYTES: usize = 4 << 20;
 pub(super) struct RecordClass {
     /// One sample for the records without a label, and then one for each label.
     samples: Vec<WeightedSample>,
+    /// The length and the index of each sample that has records, to find the largest quickly.
+    samples_by_length: BTreeSet<(usize, usize)>,
     used_bytes: usize,
     max_bytes: usize,
     /// The first and last records in the log, indexed by partition.
@@ -61,6 +64,7 @@ impl RecordClass {
     pub(super) fn new(partition_count: PartitionCount, max_bytes: usize) -> Self {
         Self {
             samples: Vec::new(),
+            samples_by_length: BTreeSet::new(),
             used_bytes: 0,
             max_bytes,
             log_bounds: Vec::new(),
@@ -112,7 +116,9 @@ impl RecordClass {
     fn start_run(&mut self, sample_index: usize, key: &[u8], occurrence: KeyOccurrence) {
         // Every label needs a representative. If their keys alone fill the memory, further labels
         // borrow a stored key, which the same rules explain.
-        let mut stored = self.samples.iter().flat_map(|sample| &sample.records);
+        let samples =
+            self.samples_by_length.iter().filter_map(|(_, index)| self.samples.get(*index));
+        let mut stored = samples.flat_map(|sample| &sample.records);
         let representative = if self.used_bytes > self.max_bytes
             && let Some((stored_key, stored)) = stored.next()
         {
@@ -127,19 +133,23 @@ impl RecordClass {
             self.samples.resize_with(sample_index + 1, WeightedSample::default);
         }
         if let Some(sample) = self.samples.get_mut(sample_index) {
+            self.samples_by_length.remove(&(sample.records.len(), sample_index));
             sample.records.push(representative);
+            self.samples_by_length.insert((sample.records.len(), sample_index));
             // Runs of one length would alias with producers that take turns.
             sample.run_capacity = self.rng.u64(0..(2 << sample.halvings) - 1);
         }
 
         // Halving the largest sample keeps all records of a rare label.
         while self.used_bytes > self.max_bytes
-            && let Some(largest) = self.samples.iter_mut().max_by_key(|sample| sample.records.len())
-            && largest.records.len() > 1
+            && let Some(&(length @ 2.., index)) = self.samples_by_length.last()
+            && let Some(largest) = self.samples.get_mut(index)
         {
             self.used_bytes -= largest.size();
             largest.halve(&mut self.rng);
             self.used_bytes += largest.size();
+            self.samples_by_length.remove(&(length, index));
+            self.samples_by_length.insert((largest.records.len(), index));
         }
     }
 

@@ -13,7 +13,6 @@ use super::record_counts::{RecordTotals, SpreadCounts};
 use super::simulated_assigner::{Assigner, SimulatedAssigner};
 use crate::error::Error;
 use crate::key::{RuleInput, missing_input_error};
-use crate::limits::MAX_COUNTED_PARTITIONS;
 use crate::records::{
     Batch, LineError, Record, RecordSource, checked_add_records, for_each_batch,
     partition_range_error,
@@ -63,20 +62,14 @@ impl RecordCounter {
     ///
     /// # Errors
     ///
-    /// Fails if there are more partitions than [`MAX_COUNTED_PARTITIONS`].
+    /// Fails if there are more partitions than [`PartitionCount::MAX_COUNTED`].
     pub fn new(
         resolved: &Resolved,
         partition_count: PartitionCount,
         assigner: SimulatedAssigner,
         seed: u64,
     ) -> Result<Self, Error> {
-        if partition_count.get() > MAX_COUNTED_PARTITIONS {
-            return Err(Error::new(format_args!(
-                "the partition count must be at most {MAX_COUNTED_PARTITIONS} to count records per \
-                 partition, got {}",
-                partition_count.get()
-            )));
-        }
+        partition_count.require_countable().map_err(Error::new)?;
 
         Ok(Self {
             partitioner: resolved.partitioner,

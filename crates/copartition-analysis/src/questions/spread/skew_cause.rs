@@ -361,12 +361,13 @@ fn find_load_step(partition_records: &[u64]) -> Option<LoadStep> {
         return None;
     }
 
-    (1..partition_records.len()).find_map(|old_partitions| {
-        let (old_records, new_records) = partition_records.split_at_checked(old_partitions)?;
-        let old_mean = mean_if_level(old_records)?;
-        let new_mean = mean_if_level(new_records)?;
+    let old_means = level_means(partition_records.iter());
+    let new_means = level_means(partition_records.iter().rev());
+    let means = old_means.into_iter().zip(new_means.into_iter().rev().skip(1));
+    (1..).zip(means).find_map(|(old_partitions, (old_mean, new_mean))| {
+        let (old_mean, new_mean) = (old_mean?, new_mean?);
 
-        // Each level has the tolerance of `mean_if_level`, so the step must exceed it twice.
+        // Each level has the tolerance of `level_means`, so the step must exceed it twice.
         let noise = 2.0 * NOISE_STANDARD_DEVIATIONS * old_mean.sqrt();
         let min_old_mean = new_mean * MIN_NOTABLE_RATIO * MIN_NOTABLE_RATIO + noise;
         let is_step = new_mean > 0.0 && old_mean > min_old_mean;
@@ -374,14 +375,20 @@ fn find_load_step(partition_records: &[u64]) -> Option<LoadStep> {
     })
 }
 
-/// Returns the mean of the record counts, if each of them differs from it by no more than
-/// [`MIN_NOTABLE_RATIO`] plus [`NOISE_STANDARD_DEVIATIONS`] allow.
-fn mean_if_level(partition_records: &[u64]) -> Option<f64> {
-    let mean = partition_records.iter().sum::<u64>() as f64 / partition_records.len().max(1) as f64;
-    let tolerance = mean * (MIN_NOTABLE_RATIO - 1.0) + NOISE_STANDARD_DEVIATIONS * mean.sqrt();
-    let is_level =
-        partition_records.iter().all(|&records| (records as f64 - mean).abs() <= tolerance);
-    is_level.then_some(mean)
+/// Returns the mean of the first count, of the first two, and so on. A mean is `None` if one of its
+/// counts differs from it by more than [`MIN_NOTABLE_RATIO`] plus [`NOISE_STANDARD_DEVIATIONS`]
+/// allow.
+fn level_means<'a>(partition_records: impl Iterator<Item = &'a u64>) -> Vec<Option<f64>> {
+    let (mut sum, mut min, mut max) = (0, u64::MAX, 0);
+    let mut means = Vec::new();
+    for &records in partition_records {
+        (sum, min, max) = (sum + records, min.min(records), max.max(records));
+        let mean = sum as f64 / (means.len() + 1) as f64;
+        let tolerance = mean * (MIN_NOTABLE_RATIO - 1.0) + NOISE_STANDARD_DEVIATIONS * mean.sqrt();
+        let is_level = mean - min as f64 <= tolerance && max as f64 - mean <= tolerance;
+        means.push(is_level.then_some(mean));
+    }
+    means
 }
 
 /// Applies if the fullest partition has at least [`MIN_NOTABLE_RATIO`] times the average number of
