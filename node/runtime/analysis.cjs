@@ -13,7 +13,6 @@
 // convert an iterable to an array.
 
 const native = require('#native')
-const { document } = require('./document.cjs')
 const { copyRecord, isBytes, list } = require('./list.cjs')
 const { PLAN_ARGUMENT, isObject, refuseExtra, withoutStrayFormat } = require('./options.cjs')
 
@@ -36,7 +35,7 @@ function identify(keys, observed, partitions, options) {
     const { keys: keyColumn, observed: partitionColumn, ...metadata } = recordsToColumns(records)
     return identify(keyColumn, partitionColumn, count, withMetadata(userOptions, metadata))
   }
-  return document(analysis.identify(list, keys, observed, partitions, options))
+  return JSON.parse(analysis.identify(list, keys, observed, partitions, options))
 }
 
 /** @type {AnalysisFunction} */
@@ -47,7 +46,7 @@ function splitKeys(keys, observed, partitions, options) {
     const { keys: keyColumn, observed: partitionColumn, ...metadata } = recordsToColumns(records)
     return splitKeys(keyColumn, partitionColumn, count, withMetadata(userOptions, metadata))
   }
-  return document(analysis.splitKeys(list, keys, observed, partitions, options))
+  return JSON.parse(analysis.splitKeys(list, keys, observed, partitions, options))
 }
 
 /** @type {AnalysisFunction} */
@@ -62,54 +61,54 @@ function verify(keys, observed, partitions, partitioner, options) {
     return verify(columns.keys, columns.observed, count, name, withMetadata(userOptions, metadata))
   }
   const [name, userOptions] = splitNameAndOptions(partitioner, options)
-  return document(analysis.verify(list, keys, observed, partitions, name, userOptions))
+  return JSON.parse(analysis.verify(list, keys, observed, partitions, name, userOptions))
 }
 
 /** @type {AnalysisFunction} */
 function spread(keys, partitions, partitioner, options) {
   const [name, userOptions] = splitNameAndOptions(partitioner, options)
-  return document(analysis.spread(list, keys, partitions, name, userOptions))
+  return JSON.parse(analysis.spread(list, keys, partitions, name, userOptions))
 }
 
 /** @type {AnalysisFunction} */
 function compare(topics, options) {
   // If `topics` is not iterable, it is passed on unchanged, and the native module rejects it.
   const checkedTopics = list(topics)?.map((topic) => withoutStrayFormat(topic, 'keyFormat'))
-  return document(analysis.compare(list, checkedTopics ?? topics, options))
+  return JSON.parse(analysis.compare(list, checkedTopics ?? topics, options))
 }
 
 /** @type {AnalysisFunction} */
 function plan(options) {
   if (typeof options === 'number') native.refuseArgument('options', PLAN_ARGUMENT, options)
-  return document(analysis.plan(list, options))
+  return JSON.parse(analysis.plan(list, options))
 }
 
 /** @type {AnalysisFunction} */
 function explain(key, partitions, options) {
-  return document(analysis.explain(key, partitions, options))
+  return JSON.parse(analysis.explain(key, partitions, options))
 }
 
 /** @type {AnalysisFunction} */
 function chooseKey(events, partitions, options) {
   // If `events` is not iterable, it is passed on unchanged, and the native module rejects it.
   const jsonEvents = list(events, eventToJson)
-  return document(analysis.chooseKey(list, jsonEvents ?? events, partitions, options))
+  return JSON.parse(analysis.chooseKey(list, jsonEvents ?? events, partitions, options))
 }
 
 /** @type {AnalysisFunction} */
 function keysFor(partitions, partitioner, options) {
   const [name, userOptions] = splitNameAndOptions(partitioner, options)
-  return document(analysis.keysFor(list, partitions, name, userOptions))
+  return JSON.parse(analysis.keysFor(list, partitions, name, userOptions))
 }
 
 /** @type {AnalysisFunction} */
 function probeKeys(partitions) {
-  return document(analysis.probeKeys(partitions))
+  return JSON.parse(analysis.probeKeys(partitions))
 }
 
 /** @type {AnalysisFunction} */
 function checkConfig(client, settings, like) {
-  return document(analysis.checkConfig(list, client, settingsToLines(settings), like))
+  return JSON.parse(analysis.checkConfig(list, client, settingsToLines(settings), like))
 }
 
 /**

@@ -1,7 +1,9 @@
 // Tests the analysis: the same answers as the command, from any iterables.
 
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import copartition from 'copartition'
@@ -525,4 +527,22 @@ test('keyMemory limits the keys', () => {
     assert.equal(plan({ partitions: 12, to: 24, keys, keyMemory }).sampled, isSmall)
     assert.equal(spread(keys, 12, { keyMemory }).keysExact, !isSmall)
   }
+})
+
+test('a result with 300,000 split keys fits in a heap of 256 MB', () => {
+  const program = `
+    function* column(value) { for (let n = 0; n < 600_000; n++) yield value(n) }
+    const { splitKeys } = require(${JSON.stringify(createRequire(import.meta.url).resolve('copartition'))})
+    const result = splitKeys(column((n) => 'user-' + (n >> 1)), column((n) => n & 1), 12)
+    process.stdout.write(String(result.split.length))`
+  const printed = execFileSync(process.execPath, ['--max-old-space-size=256', '-e', program])
+  assert.equal(String(printed), '300000')
+})
+
+test('labels keep their names, and the fields beside them are in camelCase', () => {
+  const keys = Array.from({ length: 200 }, (_, n) => `user-${n}`)
+  const observed = keys.map((key) => copartition.partition(key, 12))
+  const result = identify(keys, observed, 12, { labels: keys.map((_, n) => (n % 2 ? 'a_b' : 'labels')) })
+  assert.deepEqual(result.labels, { a_b: 100, labels: 100 })
+  assert.doesNotMatch(JSON.stringify(result).replaceAll('"a_b"', ''), /_\w+":/)
 })

@@ -571,10 +571,17 @@ test('without enough memory it throws, and the process continues', () => {
   assert.equal(partition('user-3', 6), 5)
 })
 
-test('a result that is too long for a plain array throws, and packed keys get it', () => {
-  const wide = new Partitioner('java', 100_000_001)
-  assert.throws(() => wide.countBatch(users), { code: 'memory', message: /pass packed keys/ })
-  assert.equal(wide.countBatch({ data, offsets }).counts.length, 100_000_001)
+test('a result that is too long for a plain array throws', () => {
+  const keys = makeVector(makeData({ type: new arrow.Null(), length: 100_000_001 }))
+  assert.throws(() => java.partitionBatch(keys), { code: 'memory', message: /pass packed keys/ })
+})
+
+test('countBatch counts up to 1,048,576 partitions', () => {
+  for (const keys of [users, { data, offsets }]) {
+    assert.equal(new Partitioner('java', 2 ** 20).countBatch(keys).counts.length, 2 ** 20)
+    const wide = new Partitioner('java', 2 ** 20 + 1)
+    assert.throws(() => wide.countBatch(keys), { code: 'partition_count', message: /at most 1048576/ })
+  }
 })
 
 test('a null key has no hash, but a hash can be 0', () => {

@@ -352,10 +352,14 @@ def test_places_and_labels_go_on_over_batches() -> None:
     assert found.parts[0].labels == {f"hour {hour}": 1000 for hour in range(50)}
     with pytest.raises(copartition.Error, match=r"^keys\[50000\]: partition must be an integer"):
         copartition.identify([*keys, "a"], [*observed, 12], 12)
-    labels = [str(n) for n in range(count)]
-    found = copartition.identify(keys, observed, 12, labels=labels)
-    assert len(found.parts[0].labels) == 1001
-    assert found.parts[0].labels["(others)"] == count - 1000
+    with pytest.raises(copartition.Error, match="more than 1000 different labels"):
+        copartition.identify(keys, observed, 12, labels=[str(n % 1001) for n in range(count)])
+
+
+def test_a_printed_result_has_no_terminal_escapes() -> None:
+    result = copartition.choose_key([{"\x1b[31muser": f"user-{n % 300}"} for n in range(3000)])
+    assert "\\u{1b}[31muser" in str(result)
+    assert "\x1b" not in repr(result)
 
 
 def test_exceptions_of_an_iterable_in_a_batch_are_unchanged() -> None:

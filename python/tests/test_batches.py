@@ -334,3 +334,11 @@ print(java.partition_batch(["kafka", None]), java.hash_batch([b"21"]), java.coun
     command = [sys.executable, "-P", "-c", program]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     assert done.stdout == f"[4, None] [{2**32 - 973932308}] 0\n"
+
+
+def test_count_batch_counts_up_to_a_million_partitions() -> None:
+    counts, _ = copartition.Partitioner("java", 2**20).count_batch(["a"])
+    assert (len(counts), sum(counts)) == (2**20, 1)
+    with pytest.raises(copartition.Error, match="at most 1048576") as raised:
+        copartition.Partitioner("java", 2**20 + 1).count_batch(["a"])
+    assert raised.value.code == "partition_count"

@@ -141,6 +141,17 @@ impl Error {
         )
     }
 
+    /// Creates the error for a count above [`crate::PartitionCount::MAX_COUNTED`].
+    #[cold]
+    pub(crate) fn too_many_to_count(count: crate::PartitionCount) -> Self {
+        let message = format!(
+            "the partition count must be at most {} to count records per partition, got {}",
+            crate::PartitionCount::MAX_COUNTED,
+            count.get()
+        );
+        Self::new(ErrorId::PartitionCount, message)
+    }
+
     /// Creates the error for a key of the wrong type. `wanted` and `got` name types of the calling
     /// language.
     ///

@@ -21,6 +21,10 @@ impl PartitionCount {
     /// The largest valid count, 2^31-1.
     pub const MAX: u32 = i32::MAX as u32;
 
+    /// The largest count for which copartition allocates a counter per partition. A whole Kafka
+    /// cluster has fewer partitions.
+    pub const MAX_COUNTED: u32 = 1 << 20;
+
     pub(crate) const ONE: Self = Self(NonZeroU32::MIN);
 
     /// Returns the count, or `None` when it is 0 or above 2^31-1.
@@ -39,6 +43,18 @@ impl PartitionCount {
     /// Returns the count as a number.
     pub const fn get(self) -> u32 {
         self.0.get()
+    }
+
+    /// Checks that a counter may be allocated for each partition.
+    ///
+    /// # Errors
+    ///
+    /// The count is above [`MAX_COUNTED`](Self::MAX_COUNTED).
+    pub fn require_countable(self) -> Result<(), Error> {
+        if self.get() > Self::MAX_COUNTED {
+            return Err(Error::too_many_to_count(self));
+        }
+        Ok(())
     }
 }
 

@@ -2,7 +2,7 @@
 //! calls. `node/index.d.ts` documents their arguments and results.
 //!
 //! Each function converts its arguments, runs an analysis of the `copartition-analysis` crate, and
-//! returns the result as JSON. `node/runtime/document.cjs` turns that JSON into objects.
+//! returns the result as JSON. `node/runtime/analysis.cjs` parses it.
 //!
 //! Two argument names recur:
 //!
@@ -10,6 +10,7 @@
 //!   array, and returns undefined for any other value.
 //! - `observed` is the column with the partition on which each record was found.
 
+mod camel_case;
 mod records;
 
 use std::collections::HashSet;
@@ -319,7 +320,7 @@ fn run_to_json<T: Serialize>(
     body: impl FnOnce() -> Result<T, CallError>,
 ) -> napi::Result<String> {
     let result = throw_on_error(env, body)?;
-    serde_json::to_string(&result).map_err(|error| napi::Error::from_reason(error.to_string()))
+    camel_case::to_json(&result).map_err(|error| napi::Error::from_reason(error.to_string()))
 }
 
 /// Passes all records to `analysis`, and returns its result.

@@ -128,6 +128,7 @@ fn count_batch<'env>(
     let (partitioner, partition_count) = handle.0;
     throw_on_error(keys.env, || {
         let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        partition_count.require_countable()?;
         let counts = allocate.call(partition_count.get())?;
 
         let mut unassigned = 0;
@@ -155,10 +156,7 @@ fn count_batch<'env>(
 /// so in the memory of a `Float64Array`.
 fn convert_counts_to_f64(counts: &mut [u64]) {
     for count in counts {
-        // Zero has the same bits in both types, and skipping it leaves unused memory unwritten.
-        if *count != 0 {
-            *count = (*count as f64).to_bits();
-        }
+        *count = (*count as f64).to_bits();
     }
 }
 

@@ -334,7 +334,7 @@ fn render_report(result: &impl AnalysisResult, input_name: &str) -> RenderedRepo
     let short_report = result.to_report(input_name, defaults::TOP).without_next_steps();
     let full_report = result.to_report(input_name, usize::MAX).without_next_steps();
     RenderedReport {
-        headline: full_report.headline().to_string(),
+        headline: analysis::escape_invisible(full_report.headline()).into_owned(),
         text: short_report.unabridged().to_text(TEXT_OPTIONS),
         html_fragment: full_report.to_html_fragment(),
         html_page: full_report.to_html_page(),

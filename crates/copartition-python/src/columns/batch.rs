@@ -72,8 +72,8 @@ pub(crate) fn count<'py>(
     partition_count: PartitionCount,
     keys: KeyBatch<'py>,
 ) -> PyResult<(Vec<u64>, u64)> {
-    let mut counts = Vec::new();
-    extend_zeroed(&mut counts, partition_count.get() as usize)?;
+    partition_count.require_countable().map_err(attach_and_convert_error)?;
+    let mut counts = vec![0; partition_count.get() as usize];
     let mut unassigned = 0;
     let mut first_row = 0;
 
