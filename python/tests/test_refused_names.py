@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Any
 
-import kafka.partitioner
+import kafka.partitioner  # type: ignore[import-untyped]
 import pytest
 
 import copartition

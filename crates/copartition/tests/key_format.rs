@@ -127,9 +127,8 @@ fn only_the_format_utf8_accepts_bytes_that_are_not_text() {
 #[test]
 fn the_name_json_is_refused_with_both_choices() {
     assert_eq!(KeyFormat::named("json"), None);
-    assert_eq!(
-        KeyFormat::from_option("key_format", "json").unwrap_err().to_string(),
-        "key_format must be json-string for text that your producer puts into quotes, or left out \
-         for a key that is JSON already, got \"json\""
-    );
+    let expected = "key_format must be json-string for text that your producer puts into quotes, \
+                    or left out for a key that is JSON already, got \"json\"";
+    let refused = KeyFormat::from_option("key_format", "json").map_err(|error| error.to_string());
+    assert_eq!(refused, Err(expected.into()));
 }

@@ -434,7 +434,7 @@ class Partitioner:
     ) -> tuple[list[int], int]:
         """Returns the number of keys on each partition, and the number that determine no partition.
 
-        `keys` is as in `partition_batch`.
+        `keys` is as in `partition_batch`. Raises `Error` above 1,048,576 partitions.
 
         >>> java = copartition.Partitioner('java', 6)
         >>> java.count_batch(['user-1', 'user-2', 'user-3', None])

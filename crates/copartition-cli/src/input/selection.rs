@@ -27,9 +27,9 @@ pub(super) struct SelectionArgs {
     /// chosen in every input
     #[arg(long, value_name = "P%")]
     pub(super) sample_keys: Option<KeySample>,
-    /// The memory limit for keys, such as 64M or 2G. If the keys need more, only a sample of them
-    /// is stored, but every record is still checked [default: 256M, or 64M for identify, verify and
-    /// live topics]
+    /// The memory limit for the keys of all inputs, such as 64M or 2G. If the keys need more, only
+    /// a sample of them is stored, but every record is still checked [default: 256M, or 64M for
+    /// identify, verify and live topics]
     #[arg(long, value_name = "SIZE")]
     pub(super) key_memory: Option<MemorySize>,
 }

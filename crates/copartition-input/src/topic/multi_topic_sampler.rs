@@ -101,8 +101,8 @@ const FETCH_DEFAULTS: [(&str, &str); 5] = [
     // A broker handles one fetch at a time. While it waits for new records in a partition that is
     // at its end, the next topic cannot be fetched.
     ("fetch.wait.max.ms", "5"),
-    // A trial fetch for each topic would take longer than many samples. This size fits in memory
-    // even if it expands 6,000 times.
+    // A trial fetch for each topic would take longer than many samples. One partition's fetch
+    // of this size stays under 300 MB even if it expands 5,000 times.
     ("fetch.message.max.bytes", "40960"),
     ("fetch.max.bytes", "2097152"),
     // Each topic has a queue of its own.

@@ -1,6 +1,7 @@
 """A topic whose records expand thousands of times is read with little memory."""
 
 import json
+import random
 import subprocess
 import sys
 from pathlib import Path
@@ -27,7 +28,9 @@ def topic(new_topic):
     topic = new_topic(1)
     producer = Producer({"bootstrap.servers": topic.bootstrap_servers, "compression.type": "zstd"})
     for number in range(RECORDS):
-        producer.produce(topic.name, b" " * 900_000, f"device-{number}")
+        # A record expands about 4,000 times, because the random bytes do not compress.
+        value = random.Random(number).randbytes(100) + b" " * 900_000
+        producer.produce(topic.name, value, f"device-{number}")
         if number % 50 == 49:
             assert producer.flush(60) == 0
     return topic
