@@ -15,7 +15,8 @@ use super::offset_range::offset_count;
 /// The properties of a client that makes trial fetches. They let it fetch once, and then wait.
 pub(super) const TRIAL_PROPERTIES: [(&str, &str); 3] = [
     ("fetch.message.max.bytes", "8192"),
-    ("queued.min.messages", "1"),
+    // Starting a partition queues one event of librdkafka's own, which must not hold up the fetch.
+    ("queued.min.messages", "2"),
     ("fetch.queue.backoff.ms", "1000"),
 ];
 
