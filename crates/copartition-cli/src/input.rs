@@ -76,7 +76,8 @@ pub(crate) struct InputArgs {
 pub(crate) struct OpenOptions {
     /// The label to read from each record, by which `identify --by` groups records.
     pub(crate) label: Option<LabelSource>,
-    /// Whether `--key-format` also applies to a list of keys, and so is valid with a live topic.
+    /// Whether `--key-format` and `--exact-bytes` also apply to a list of keys, and so are valid
+    /// with a live topic.
     pub(crate) has_key_list: bool,
     /// Whether a live topic keeps the partition count that its broker reports, even with `-n`.
     pub(crate) uses_broker_count: bool,
@@ -103,7 +104,8 @@ impl InputArgs {
             if !self.files.is_empty() {
                 return Err(files_only_error("FILE"));
             }
-            let is_allowed = |flag: &str| has_key_list && flag == "--key-format";
+            let is_allowed =
+                |flag: &str| has_key_list && matches!(flag, "--key-format" | "--exact-bytes");
             if let Some(flag) = self.file.specified_flags().find(|flag| !is_allowed(flag)) {
                 return Err(files_only_error(flag));
             }
@@ -148,6 +150,11 @@ impl InputArgs {
     /// Returns the value of `--key-format`.
     pub(crate) fn key_format(&self) -> Option<KeyFormat> {
         self.file.key_format
+    }
+
+    /// Returns whether `--exact-bytes` is set.
+    pub(crate) fn has_exact_bytes(&self) -> bool {
+        self.file.exact_bytes
     }
 
     /// Returns whether `--sample-keys` is set.

@@ -65,8 +65,7 @@ pub(crate) struct VerifyArgs {
 pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
     let resolved = args.partitioner.resolve()?;
-    let only_keys =
-        args.keys.as_deref().map(|path| read_key_set(path, args.input.key_format())).transpose()?;
+    let only_keys = args.keys.as_deref().map(|path| read_key_set(path, &args.input)).transpose()?;
     let has_key_list = only_keys.is_some();
     let mut input = args.input.open_with(OpenOptions { has_key_list, ..OpenOptions::default() })?;
     let options = VerifyOptions {
@@ -99,7 +98,8 @@ pub(crate) fn run(args: &VerifyArgs, output: &mut Output) -> CliResult {
 
 /// Reads the distinct keys in the file of `--keys`, such as the NDJSON that `probe-keys` prints or
 /// one key per line. Fails if they need more than [`DEFAULT_KEY_MEMORY`].
-fn read_key_set(path: &OsStr, format: Option<KeyFormat>) -> CliResult<HashSet<Vec<u8>>> {
+fn read_key_set(path: &OsStr, input: &InputArgs) -> CliResult<HashSet<Vec<u8>>> {
+    let format = input.key_format();
     let name = path.to_string_lossy();
     let file = File::open(path).map_err(|error| CliError::Message(format!("{name}: {error}")))?;
     // If the file's extension names a format with fields, the keys are in the field `key`.
@@ -115,6 +115,7 @@ fn read_key_set(path: &OsStr, format: Option<KeyFormat>) -> CliResult<HashSet<Ve
         key_field: has_fields.then(|| "key".into()),
         purpose: ReadPurpose::EachKey,
         is_file: true,
+        exact_bytes: input.has_exact_bytes(),
         ..ReadOptions::default()
     };
     let DetectedInput { mut source, note, .. } = detect(None, &name, Box::new(file), &options)?;

@@ -62,6 +62,7 @@ fn a_value_in_latin_1_is_refused_with_its_line_but_a_comment_after_it_is_not() {
         assert_eq!(error, Some(expected));
     }
     assert_eq!(parse_to_lines("a.yml", b"a: 1 # caf\xe9\n"), ["a=1"]);
+    assert_eq!(parse_to_lines("a.properties", "a=\u{fffd}\n"), ["a=\u{fffd}"]);
 }
 
 #[test]

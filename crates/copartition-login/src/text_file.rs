@@ -57,9 +57,14 @@ pub fn decode_file(file_name: &str, bytes: &[u8]) -> Result<String, Error> {
 ///
 /// # Errors
 ///
-/// Another line has U+FFFD. The error has its number but not its text, which may be a password.
-pub fn require_decoded_lines(file_name: &str, text: &str) -> Result<(), Error> {
-    for (number, line) in (1..).zip(text.lines()) {
+/// Another line has invalid bytes. The error has its number but not its text, which may be a
+/// password.
+pub fn require_decoded_lines(file_name: &str, bytes: &[u8]) -> Result<(), Error> {
+    let (_text, _encoding, has_errors) = encoding_rs::UTF_8.decode(bytes);
+    if !has_errors {
+        return Ok(());
+    }
+    for (number, line) in (1..).zip(decode(bytes).lines()) {
         let is_comment = COMMENT_STARTS.iter().any(|start| line.trim_start().starts_with(start));
         if !is_comment && line.contains(char::REPLACEMENT_CHARACTER) {
             let message = "the line is not UTF-8 text: save the file as UTF-8";
@@ -76,6 +81,6 @@ pub fn require_decoded_lines(file_name: &str, text: &str) -> Result<(), Error> {
 /// Fails in the cases of [`decode_file`] and [`require_decoded_lines`].
 pub fn decode_strictly(file_name: &str, bytes: &[u8]) -> Result<String, Error> {
     let text = decode_file(file_name, bytes)?;
-    require_decoded_lines(file_name, &text)?;
+    require_decoded_lines(file_name, bytes)?;
     Ok(text)
 }

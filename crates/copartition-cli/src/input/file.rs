@@ -88,7 +88,7 @@ pub(crate) struct FileArgs {
     /// tool seems to have changed them. In a list of keys, this keeps carriage returns and the byte
     /// order mark
     #[arg(long)]
-    exact_bytes: bool,
+    pub(super) exact_bytes: bool,
     /// Whether to read every field as a candidate key, as `choose-key` does.
     #[arg(skip)]
     reads_all_fields: bool,

@@ -113,8 +113,9 @@ fn parse_content(setting: &FileSetting) -> ValueContent {
         None | Some("") => return ValueContent::Plain,
         Some(text) => text,
     };
-    // The value is a variable or a template, which is filled in only at deployment.
-    if holds_settings && (text.starts_with('$') || text.starts_with("{{")) {
+    // A variable or a template is filled in only at deployment. A Secret's file has NULs if it is
+    // in UTF-16 without a byte order mark.
+    if holds_settings && (text.starts_with('$') || text.starts_with("{{") || text.contains('\0')) {
         return ValueContent::Unparsed;
     }
 

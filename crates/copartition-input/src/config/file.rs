@@ -44,7 +44,7 @@ pub fn parse_settings(name: &str, bytes: &[u8]) -> Result<Vec<FileSetting>, Erro
     // Only the parser can tell a value from a comment at the end of its line.
     let is_decoded = |settings: &Vec<FileSetting>| !settings.iter().any(has_undecoded_text);
     if !parsed.as_ref().is_ok_and(is_decoded) {
-        text_file::require_decoded_lines(name, &text)?;
+        text_file::require_decoded_lines(name, bytes)?;
     }
 
     let settings = parsed?;

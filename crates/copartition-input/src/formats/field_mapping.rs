@@ -126,6 +126,11 @@ impl FieldMapping {
     ) -> Result<Self, Error> {
         let resolver = FieldResolver { source, row_kind, names, tool, options, choice };
         let key = resolver.resolve_key()?;
+        if row_kind == RowKind::Table && names.iter().any(|name| name.contains('\0')) {
+            let message = "the header has NUL bytes, as in UTF-16 without a byte order mark: save \
+                           the file as UTF-8";
+            return Err(Error::in_source(source, message));
+        }
 
         // What is known about a tool's keys does not apply if the key is read from another field.
         // Printed tables are the exception, since they may truncate any column.

@@ -25,7 +25,8 @@ impl SchemaSource {
     /// Reads a schema file, whose extension determines the language.
     pub(super) fn from_file(file: &Path) -> Result<Self, Error> {
         let name = file.to_string_lossy();
-        let text = read_text_file(file)?;
+        let bytes = read_bytes(file)?;
+        let text = text_file::decode_file(&name, &bytes)?;
         let language = match file.extension().and_then(|extension| extension.to_str()) {
             Some("avsc") => SchemaLanguage::Avro,
             Some("proto") => SchemaLanguage::Protobuf,
@@ -37,7 +38,7 @@ impl SchemaSource {
         };
         // Protobuf has ASCII outside of its comments and options, and its parser checks that.
         if language != SchemaLanguage::Protobuf {
-            text_file::require_decoded_lines(&name, &text)?;
+            text_file::require_decoded_lines(&name, &bytes)?;
         }
         Ok(Self {
             language,
@@ -69,6 +70,10 @@ pub(super) fn detect_language(text: &str) -> SchemaLanguage {
 
 /// Reads and decodes a file of at most [`MAX_FILE_BYTES`]. An error names the file.
 pub(super) fn read_text_file(file: &Path) -> Result<String, Error> {
+    text_file::decode_file(&file.to_string_lossy(), &read_bytes(file)?)
+}
+
+fn read_bytes(file: &Path) -> Result<Vec<u8>, Error> {
     let name = file.to_string_lossy();
     let mut bytes = Vec::new();
     File::open(file)
@@ -78,5 +83,5 @@ pub(super) fn read_text_file(file: &Path) -> Result<String, Error> {
         let message = format_args!("the file exceeds the size limit of {MAX_FILE_BYTES} bytes");
         return Err(Error::in_source(&name, message));
     }
-    text_file::decode_file(&name, &bytes)
+    Ok(bytes)
 }
