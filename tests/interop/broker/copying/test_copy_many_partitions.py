@@ -3,8 +3,28 @@
 from unittest import mock
 
 import pytest
-from copy_lab import Lab, by_key, java, numbered
+from confluent_kafka import KafkaException
+from confluent_kafka.admin import NewPartitions, NewTopic
+from copy_lab import Lab, by_key, java, numbered, wait_until
 from kafka_broker import Broker
+
+
+def create_large_topic(lab, count):
+    """`Lab.topic` waits with kafka-python, which is too slow for so many partitions."""
+    name = "large"
+    # A broker creates fewer than 10,000 partitions in one request.
+    lab.admin.create_topics([NewTopic(name, count // 2, 1)])[name].result()
+    lab.admin.create_partitions([NewPartitions(name, count)])[name].result()
+    lab.partitions[name] = count
+
+    def has_leaders():
+        try:
+            return lab.ends(name) == [0] * count
+        except KafkaException:
+            return False
+
+    wait_until(has_leaders)
+    return name
 
 
 # A broker rejects one request with the progress of 2,400 partitions.
@@ -13,7 +33,7 @@ def test_a_copy_to_many_partitions_is_continued(count):
     properties = "log.index.size.max.bytes=1024\nlog.cleaner.enable=false\n"
     with Broker(properties=properties) as broker:
         lab = Lab(broker.bootstrap_servers)
-        old, new = lab.topic(2, numbered(0, 30)), lab.topic(count)
+        old, new = lab.topic(2, numbered(0, 30)), create_large_topic(lab, count)
         lab.run(old, new)
         lab.send(old, numbered(30, 60))
         lab.run(old, new)
