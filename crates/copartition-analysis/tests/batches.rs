@@ -158,7 +158,7 @@ fn check_counters_agree(partitioner: &Partitioner, text: &[u8]) -> TestResult<bo
 
     let mut counted_one_by_one = vec![0; 7];
     for key in split_lines(text, &with_null_token()) {
-        if let Some(partition) = partitioner.partition(key, partition_count)?
+        if let Some(partition) = partitioner.partition_input(key, partition_count)?
             && let Some(count) = counted_one_by_one.get_mut(partition as usize)
         {
             *count += 1;

@@ -18,6 +18,8 @@ def create_large_topic(lab, count):
     lab.partitions[name] = count
 
     def has_leaders():
+        # The client would otherwise keep metadata from before the topic grew.
+        lab.admin.list_topics(name, 60)
         try:
             return lab.ends(name) == [0] * count
         except KafkaException:
