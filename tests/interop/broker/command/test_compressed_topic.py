@@ -28,8 +28,8 @@ def topic(new_topic):
     topic = new_topic(1)
     producer = Producer({"bootstrap.servers": topic.bootstrap_servers, "compression.type": "zstd"})
     for number in range(RECORDS):
-        # A record expands about 4,000 times, because the random bytes do not compress.
-        value = random.Random(number).randbytes(100) + b" " * 900_000
+        # A record expands about 5,000 times, because the random bytes do not compress.
+        value = random.Random(number).randbytes(50) + b" " * 900_000
         producer.produce(topic.name, value, f"device-{number}")
         if number % 50 == 49:
             assert producer.flush(60) == 0
