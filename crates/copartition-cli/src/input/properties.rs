@@ -51,7 +51,7 @@ pub(crate) fn read_properties<'a>(
         brokers.iter().all(|broker| named.contains(broker))
     };
 
-    let rpk_for_brokers = rpk.as_ref().filter(|_| names_all_brokers(rpk_brokers));
+    let rpk_for_brokers = if names_all_brokers(rpk_brokers) { rpk.as_ref() } else { None };
     if let Some(path) = &default_file {
         if !names_all_brokers(file_alone.get("bootstrap.servers")) {
             if rpk_for_brokers.is_some_and(RpkEnvironment::has_login_without_tls_setting) {
