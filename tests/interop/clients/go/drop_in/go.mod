@@ -9,10 +9,10 @@ require (
 )
 
 require (
-	github.com/copartition/copartition/go v0.2.0
-	github.com/copartition/copartition/go/copfranz v0.2.0
-	github.com/copartition/copartition/go/copkafka v0.2.0
-	github.com/copartition/copartition/go/copsarama v0.2.0
+	github.com/copartition/copartition/go v0.2.1
+	github.com/copartition/copartition/go/copfranz v0.2.1
+	github.com/copartition/copartition/go/copkafka v0.2.1
+	github.com/copartition/copartition/go/copsarama v0.2.1
 	github.com/davecgh/go-spew v1.1.1 // indirect
 	github.com/eapache/go-resiliency v1.7.0 // indirect
 	github.com/hashicorp/go-uuid v1.0.3 // indirect
