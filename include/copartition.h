@@ -183,7 +183,7 @@ const char *cop_status_message(uint32_t status);
 #define COP_VERSION "0.2.1"
 #define COP_VERSION_MAJOR 0
 #define COP_VERSION_MINOR 2
-#define COP_VERSION_PATCH 0
+#define COP_VERSION_PATCH 1
 
 /** Initializes a cop_round_robin: `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */
 #define COP_ROUND_ROBIN_INIT {0, 0}
