@@ -3,6 +3,10 @@
 //! The follower owns the connections, and sends the requests that concern many topics. The state of
 //! each topic is in a [`FollowedTopic`]. The caller alternates between reading records from these
 //! and calling [`TopicFollower::refresh`].
+//!
+//! librdkafka fixes the fetch size when a client is created. A topic whose records expand a lot
+//! needs small fetches even while it is idle, because a burst is fetched before a refresh can notice
+//! it. Those would slow down the other topics, which then get a second client with the full size.
 
 use std::cmp::Reverse;
 use std::collections::{HashSet, VecDeque};
@@ -47,7 +51,10 @@ pub struct TopicFollower {
     admin_client: Rc<Client>,
     /// The client that fetches records, or `None` if the next `refresh` must create a new one.
     fetch_client: Option<Rc<Client>>,
+    /// The fetch size of `fetch_client`, which is the smallest that any topic needs.
     fetch_size: FetchSize,
+    /// The client for the topics that can have [`FULL_FETCH_SIZE`], if `fetch_size` is smaller.
+    full_size_client: Option<Rc<Client>>,
     properties: Properties,
     filter: TopicFilter,
     topics: Vec<FollowedTopic>,
@@ -81,9 +88,9 @@ const FOLLOWER_PROPERTIES: [(&str, &str); 2] = [
 
 /// The fetch size for all partitions together. It is small because a long-running service has a
 /// fixed memory limit, which must also hold while it catches up.
-const BYTES_PER_FETCH: usize = 1 << 20;
+const FULL_FETCH_SIZE: FetchSize = FetchSize::new(1 << 20);
 
-/// One refresh makes a trial fetch for this many topics, each of which takes a round trip.
+/// One refresh makes a trial fetch for this many topics, each of which takes two round trips.
 const TRIALS_PER_REFRESH: usize = 8;
 
 /// No further topic is added to a request for offsets once it has this many partitions.
@@ -109,7 +116,8 @@ impl TopicFollower {
         let mut follower = Self {
             admin_client,
             fetch_client: None,
-            fetch_size: FetchSize::new(BYTES_PER_FETCH),
+            fetch_size: FULL_FETCH_SIZE,
+            full_size_client: None,
             properties,
             filter,
             topics: Vec::new(),
@@ -191,32 +199,57 @@ impl TopicFollower {
             self.update_fetch_size();
         }
 
-        let client = match &self.fetch_client {
-            Some(_) if !all_topics => return Ok(()),
-            Some(client) => client,
-            None => {
-                self.topics.iter_mut().for_each(FollowedTopic::stop);
-                let counts = self.topics.iter().map(|topic| topic.partition_count().get() as usize);
-                let fetch_properties = self.fetch_size.to_properties(counts.sum());
-                self.fetch_client.insert(connect(&self.properties, &fetch_properties, &[])?.0)
-            }
-        };
-        self.topics.iter_mut().for_each(|topic| topic.start(client));
+        if all_topics || self.fetch_client.is_none() {
+            self.start_topics()?;
+        }
         Ok(())
     }
 
-    /// Fits the fetch size to the topics with the largest backlogs that have had no trial fetch. If
-    /// the size shrinks, the fetching client must be replaced.
+    /// Starts each topic with its client, and creates the clients that are missing. A new
+    /// `fetch_client` restarts all topics.
+    fn start_topics(&mut self) -> Result<(), Error> {
+        if self.fetch_client.is_none() {
+            self.topics.iter_mut().for_each(FollowedTopic::stop);
+            self.full_size_client = None;
+        }
+
+        let counts = self.topics.iter().map(|topic| topic.partition_count().get() as usize);
+        let partition_count = counts.sum();
+        let is_size_reduced = self.fetch_size < FULL_FETCH_SIZE;
+        for topic in &mut self.topics {
+            // A topic without a trial fetch may expand as much as any other.
+            let (slot, size) = if is_size_reduced && topic.fetch_size() == Some(FULL_FETCH_SIZE) {
+                (&mut self.full_size_client, FULL_FETCH_SIZE)
+            } else {
+                (&mut self.fetch_client, self.fetch_size)
+            };
+            let client = match slot {
+                Some(client) => client,
+                None => {
+                    let fetch_properties = size.to_properties(partition_count);
+                    slot.insert(connect(&self.properties, &fetch_properties, &[])?.0)
+                }
+            };
+            topic.start(client);
+        }
+        Ok(())
+    }
+
+    /// Makes trial fetches for the topics with the largest backlogs that have had none. If the
+    /// smallest fetch size shrinks, the fetching client must be replaced.
     fn update_fetch_size(&mut self) {
         let topics = self.topics.iter_mut();
         let mut topics: Vec<_> =
             topics.filter_map(|topic| Some((topic.unmeasured_backlog()?, topic))).collect();
         topics.sort_by_key(|(backlog, _)| Reverse(*backlog));
         for (_, topic) in topics.into_iter().take(TRIALS_PER_REFRESH) {
-            let fetch_size = topic.fit_fetch_size(self.fetch_size, &self.admin_client);
-            if fetch_size != self.fetch_size {
-                self.fetch_size = fetch_size;
+            let topic_size = topic.fit_fetch_size(FULL_FETCH_SIZE, &self.admin_client);
+            if topic_size < self.fetch_size {
+                self.fetch_size = topic_size;
                 self.fetch_client = None;
+            } else if topic_size == FULL_FETCH_SIZE && self.fetch_size < FULL_FETCH_SIZE {
+                // The topic starts again with `full_size_client`.
+                topic.stop();
             }
         }
     }

@@ -46,8 +46,9 @@ pub struct FollowedTopic {
     /// Whether records were read since the last description. See [`is_checked`](Self::is_checked).
     has_unchecked_records: bool,
     is_recreated: bool,
-    /// Whether the fetch size was fitted to this topic's records.
-    has_fitted_fetch_size: bool,
+    /// The fetch size with which this topic's records fit in memory, or `None` before its trial
+    /// fetch.
+    fetch_size: Option<FetchSize>,
 }
 
 /// The reading position and the fetch status of one partition.
@@ -84,7 +85,7 @@ impl FollowedTopic {
             has_offsets_error: false,
             has_unchecked_records: false,
             is_recreated: false,
-            has_fitted_fetch_size: false,
+            fetch_size: None,
         }
     }
 
@@ -328,17 +329,24 @@ impl FollowedTopic {
     /// has not had one.
     pub(super) fn unmeasured_backlog(&self) -> Option<u64> {
         let backlog = self.unread_ranges().iter().map(offset_count).fold(0, u64::saturating_add);
-        let needs_trial = backlog >= MIN_OFFSETS_FOR_TRIAL && !self.has_fitted_fetch_size;
+        let needs_trial = backlog >= MIN_OFFSETS_FOR_TRIAL && self.fetch_size.is_none();
         (needs_trial && self.has_all_leaders()).then_some(backlog)
     }
 
-    /// Returns `size`, or a smaller one if this topic's records need that. `client` makes the trial.
+    /// Makes the trial fetch with `client`. Returns and remembers `size`, or a smaller one if this
+    /// topic's records need that.
     pub(super) fn fit_fetch_size(&mut self, size: FetchSize, client: &Rc<Client>) -> FetchSize {
-        self.has_fitted_fetch_size = true;
-        match Consumer::new(client, &self.name) {
+        let fitted_size = match Consumer::new(client, &self.name) {
             Ok(mut consumer) => size.fit_to_topic(&mut consumer, &self.unread_ranges()),
             Err(_) => size,
-        }
+        };
+        self.fetch_size = Some(fitted_size);
+        fitted_size
+    }
+
+    /// Returns the result of [`fit_fetch_size`](Self::fit_fetch_size), if that was called.
+    pub(super) fn fetch_size(&self) -> Option<FetchSize> {
+        self.fetch_size
     }
 
     fn unread_ranges(&self) -> Vec<Range<i64>> {
