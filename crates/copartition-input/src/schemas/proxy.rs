@@ -55,7 +55,7 @@ fn is_excluded(list: &str, host: &str, port: u16) -> bool {
     let host = host.to_ascii_lowercase();
     let port_suffix = format!(":{port}");
     let list = list.to_ascii_lowercase();
-    let mut entries = list.split([',', ' ']).filter(|entry| !entry.is_empty());
+    let mut entries = list.split(',').flat_map(str::split_whitespace);
     entries.any(|entry| {
         covers_host(entry, &host)
             || entry.strip_suffix(&port_suffix).is_some_and(|entry| covers_host(entry, &host))
@@ -66,15 +66,16 @@ fn is_excluded(list: &str, host: &str, port: u16) -> bool {
 ///
 /// `example.org` covers `a.example.org`, but not `anexample.org`.
 fn covers_host(entry: &str, host: &str) -> bool {
-    let host = host.trim_matches(['[', ']']);
+    // A final dot only says that a name is fully qualified.
+    let host = host.trim_matches(['[', ']']).trim_end_matches('.');
     if let Some((network, prefix_length)) = entry.split_once('/') {
         return is_in_network(host, network, prefix_length).unwrap_or(false);
     }
     if let Some(suffix) = entry.strip_prefix('*') {
-        return host.ends_with(suffix);
+        return host.ends_with(suffix.trim_end_matches('.'));
     }
-    if entry.ends_with(['*', '.']) {
-        return host.starts_with(entry.trim_end_matches('*'));
+    if entry.ends_with(['*', '.']) && host.starts_with(entry.trim_end_matches('*')) {
+        return true;
     }
     let domain = entry.trim_matches(['.', '[', ']']);
     host == domain || host.ends_with(&format!(".{domain}"))
@@ -122,6 +123,14 @@ mod tests {
             ("[::1]:8081", "[::1]", true),
             ("2001:db8::/32", "[2001:db8::7]", true),
             (",", "a.example", false),
+            ("a.example.", "a.example", true),
+            ("a.example.", "sr.a.example", true),
+            ("a.example.", "sra.example", false),
+            ("a.example.:8081", "a.example", true),
+            ("*.a.example.", "sr.a.example", true),
+            ("a.example", "a.example.", true),
+            ("b.example,\ta.example\n", "a.example", true),
+            (".", "a.example", false),
         ] {
             assert_eq!(is_excluded(list, host, 8081), expected, "{list} and {host}");
         }
