@@ -48,19 +48,20 @@ fn each_syntax_gives_the_same_settings_under_any_name_and_encoding() {
 }
 
 #[test]
-fn a_value_in_latin_1_is_refused_with_its_line_but_a_comment_after_it_is_not() {
+fn a_name_in_latin_1_is_refused_with_its_line_but_a_value_or_a_comment_is_not() {
     let files: [(&str, &[u8]); 5] = [
-        ("a.properties", b"# caf\xe9\npassword=caf\xe9\n"),
-        ("a.json", b"{\n\"password\": \"caf\xe9\"}\n"),
-        ("a.yml", b"a:\n  password: caf\xe9\n"),
-        ("a.toml", b"[a]\npassword = 'caf\xe9'\n"),
-        (".env", b"A=1\nPASSWORD=caf\xe9\n"),
+        ("a.properties", b"# caf\xe9\ncaf\xe9=1\n"),
+        ("a.json", b"{\n\"caf\xe9\": 1}\n"),
+        ("a.yml", b"a:\n  caf\xe9: 1\n"),
+        ("a.toml", b"[a]\n'caf\xe9' = 1\n"),
+        (".env", b"A=1\nCAF\xc9=1\n"),
     ];
     for (name, bytes) in files {
         let error = parse_settings(name, bytes).err().map(|error| error.to_string());
         let expected = format!("{name}:2: the line is not UTF-8 text: save the file as UTF-8");
         assert_eq!(error, Some(expected));
     }
+    assert_eq!(parse_to_lines("a.properties", b"a=caf\xe9\n"), ["a=caf\u{fffd}"]);
     assert_eq!(parse_to_lines("a.yml", b"a: 1 # caf\xe9\n"), ["a=1"]);
     assert_eq!(parse_to_lines("a.properties", "a=\u{fffd}\n"), ["a=\u{fffd}"]);
 }
