@@ -473,7 +473,14 @@ fn a_list_of_keys_that_contain_separators_is_not_split_into_fields() {
             &orders().into_iter().map(|(key, partition)| (key, partition / 2)).collect::<Vec<_>>(),
         );
         let lines: Vec<_> = text.lines().map(|line| (Some(line.into()), None)).collect();
-        assert_eq!(read("keys.txt", &*text, &keys_only).unwrap().records, lines, "{pattern}");
+        let each_key = ReadOptions { purpose: ReadPurpose::EachKey, ..keys_only.clone() };
+        assert_eq!(read("keys.txt", &*text, &each_key).unwrap().records, lines, "{pattern}");
+
+        // A summary would not show that a table's rows were hashed whole.
+        match read("keys.txt", &*text, &keys_only) {
+            Ok(result) => assert!(result.records == lines && !pattern.contains(','), "{pattern}"),
+            Err(error) => assert!(error.contains("--input lines") && pattern.contains(',')),
+        }
     }
 }
 

@@ -1006,6 +1006,54 @@ mod parquet {
         Ok(fs::remove_file(changed)?)
     }
 
+    /// Writes a file of one row, whose columns hold the given texts. Returns its path, and the
+    /// position of the last column's first page.
+    fn write_row(name: &str, columns: &[(&str, &str)]) -> Result<(String, usize)> {
+        use ::parquet::data_type::ByteArrayType;
+        use ::parquet::file::writer::SerializedFileWriter;
+
+        let fields = columns.iter().map(|(name, _)| format!("required binary {name} (UTF8);"));
+        let schema = format!("message row {{ {} }}", fields.collect::<String>());
+        let schema = ::parquet::schema::parser::parse_message_type(&schema)?;
+        let path = format!("{}/{name}.parquet", env!("CARGO_TARGET_TMPDIR"));
+        let mut writer =
+            SerializedFileWriter::new(File::create(&path)?, schema.into(), Default::default())?;
+        let mut group = writer.next_row_group()?;
+        for (_, text) in columns {
+            let mut column = group.next_column()?.ok_or("a column is missing")?;
+            column.typed::<ByteArrayType>().write_batch(&[(*text).into()], None, None)?;
+            column.close()?;
+        }
+        let (start, _) = group.close()?.column(columns.len() - 1).byte_range();
+        writer.close()?;
+        Ok((path, usize::try_from(start)?))
+    }
+
+    #[test]
+    fn the_error_for_a_large_page_of_values_names_the_flags_that_read_the_rest() -> Result<()> {
+        let columns = [("key", "user-3"), ("partition", "5"), ("value", "paid")];
+        let (path, page_start) = write_row("large-value", &columns)?;
+        let mut bytes = fs::read(&path)?;
+        // This varint is the size 2^28 + 1 in zigzag encoding.
+        bytes.splice(page_start + 3..page_start + 8, [0x82, 0x80, 0x80, 0x80, 2]);
+        fs::write(&path, bytes)?;
+
+        let error = read(&path, &ReadOptions::default()).err().unwrap_or_default();
+        assert!(error.ends_with("add --key-field key --partition-field partition"), "{error}");
+        let options = ReadOptions { partition_field: Some("partition".into()), ..with_key("key") };
+        assert_eq!(read(&path, &options)?.records.len(), 1);
+        Ok(())
+    }
+
+    #[test]
+    fn text_ids_that_were_printed_as_floats_are_refused() -> Result<()> {
+        let (path, _) = write_row("float-id", &[("key", "1007.0")])?;
+        assert!(read(&path, &with_key("key")).is_err_and(|error| error.contains("ends in .0")));
+        let options = ReadOptions { is_key_format_explicit: true, ..with_key("key") };
+        assert_eq!(read(&path, &options)?.records.len(), 1);
+        Ok(())
+    }
+
     #[test]
     #[ignore = "is slow: `cargo xtask test --full` runs it"]
     fn a_page_is_read_unless_it_claims_too_many_values() -> Result<()> {

@@ -19,6 +19,10 @@ pub fn parse_unsigned<N: FromStr>(text: &[u8]) -> Option<N> {
     text.parse().ok()
 }
 
+/// The length of the longest text with a zero fraction that may be a version, which is `99.0`.
+/// Longer ones are ids that a program has printed as floats.
+pub const MAX_VERSION_BYTES: usize = "99.0".len();
+
 /// Returns the decimal separator if `text` is an integer that was printed as a float, such as `7.0`
 /// or `-7,0`. Returns `None` for `7` and `7.5`.
 pub fn zero_fraction_separator(text: &[u8]) -> Option<u8> {

@@ -8,7 +8,7 @@ mod mismatch_limit;
 mod time;
 
 pub use history::PartitionCountPeriod;
-pub use integer::{parse_unsigned, zero_fraction_separator};
+pub use integer::{MAX_VERSION_BYTES, parse_unsigned, zero_fraction_separator};
 pub use memory_size::MemorySize;
 pub use mismatch_limit::MismatchLimit;
 pub use time::{

@@ -11,6 +11,7 @@ use parquet::errors::ParquetError;
 use parquet::file::reader::{FileReader, SerializedFileReader, SerializedPageReader};
 
 use copartition_analysis::records::{Batch, RecordSource, SourceInfo};
+use copartition_analysis::report::shell_quote_option;
 use copartition_analysis::{Error, KeyOrigin};
 
 use super::dump_tools;
@@ -20,13 +21,18 @@ use super::parquet_pages::{CheckedPageReader, PageFile};
 use super::parser::RowSink;
 use super::read_options::ReadOptions;
 use super::record_builder::RecordBuilder;
-use super::row::{Cell, FIXED_SLOT_COUNT, KEY_SLOT, Row, count_key_fields};
+use super::row::{
+    Cell, FIXED_SLOT_COUNT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT,
+    count_key_fields,
+};
 
 /// The record source for a Parquet file. It decodes only the columns that are needed.
 pub(super) struct ParquetSource {
     name: String,
     reader: SerializedFileReader<File>,
-    page_file: Arc<PageFile>,
+    page_file: Arc<File>,
+    /// The flags that read the same records without their values, if that column was detected.
+    flags_without_values: Option<String>,
     /// Each [slot](crate#glossary) that is read, with its column, in ascending order of slots.
     columns: Vec<(usize, ParquetColumn)>,
     builder: RecordBuilder,
@@ -90,7 +96,8 @@ impl ParquetSource {
         Ok(Self {
             name: name.into(),
             reader,
-            page_file: Arc::new(PageFile(page_file)),
+            page_file: Arc::new(page_file),
+            flags_without_values: format_flags_without_values(&mapping),
             columns,
             key_origin: mapping.key_origin,
             detected_fields: mapping.describe_detected_fields(),
@@ -127,7 +134,7 @@ impl ParquetSource {
         self.rows_left_in_group = usize::try_from(metadata.num_rows()).unwrap_or(0);
 
         let mut bytes = 0;
-        for (_, column) in &mut self.columns {
+        for (slot, column) in &mut self.columns {
             let chunk = metadata.column(column.index);
             let starts = [chunk.dictionary_page_offset(), Some(chunk.data_page_offset())];
             let sizes = [Some(chunk.compressed_size())];
@@ -137,7 +144,13 @@ impl ParquetSource {
                     "a column chunk has a negative offset or size".into(),
                 ));
             }
-            let file = Arc::clone(&self.page_file);
+            let hint = match &self.flags_without_values {
+                Some(flags) if *slot == VALUE_SLOT => {
+                    format!("to read the records without their values, add {flags}")
+                }
+                _ => "write the file without its large values, or with smaller row groups".into(),
+            };
+            let file = Arc::new(PageFile { file: Arc::clone(&self.page_file), hint: hint.into() });
             let pages =
                 Box::new(SerializedPageReader::new(file, chunk, self.rows_left_in_group, None)?);
             let descriptor = chunk.column_descr_ptr();
@@ -151,6 +164,19 @@ impl ParquetSource {
         let row_bytes = bytes / self.rows_left_in_group.max(1) + 1;
         self.rows_per_read = (MAX_BUFFERED_BYTES / row_bytes).clamp(1, MAX_BUFFERED_ROWS);
         self.next_group += 1;
+        Ok(true)
+    }
+
+    /// Fills `batch` with buffered rows, and checks their keys. Returns `true`, as
+    /// [`RecordSource::read`] does while there may be more.
+    fn return_rows(&mut self, batch: &mut Batch) -> Result<bool, Error> {
+        self.fill_batch(batch)
+            .map_err(|error| Error::at_line(&self.name, self.row_number, error))?;
+
+        let is_at_end = self.returned_rows == self.buffered_rows
+            && self.rows_left_in_group == 0
+            && self.next_group == self.reader.num_row_groups();
+        self.builder.check_literals(&self.name, is_at_end).inspect_err(|_| batch.clear())?;
         Ok(true)
     }
 
@@ -199,9 +225,7 @@ impl RecordSource for ParquetSource {
     fn read(&mut self, batch: &mut Batch) -> Result<bool, Error> {
         batch.clear();
         if self.returned_rows < self.buffered_rows {
-            self.fill_batch(batch)
-                .map_err(|error| Error::at_line(&self.name, self.row_number, error))?;
-            return Ok(true);
+            return self.return_rows(batch);
         }
 
         if self.rows_left_in_group == 0 {
@@ -225,14 +249,35 @@ impl RecordSource for ParquetSource {
         }
         self.rows_left_in_group -= rows;
         (self.buffered_rows, self.returned_rows) = (rows, 0);
-        self.fill_batch(batch)
-            .map_err(|error| Error::at_line(&self.name, self.row_number, error))?;
-        Ok(true)
+        self.return_rows(batch)
     }
 
     fn info(&self) -> SourceInfo<'_> {
         self.builder.describe(&self.name, Vec::new())
     }
+}
+
+/// Returns the flags that name the detected columns, except for the value. With `--key-field`, no
+/// other column is detected. Returns `None` if the user has named the key or the value.
+fn format_flags_without_values(mapping: &FieldMapping) -> Option<String> {
+    let options = &mapping.options;
+    if options.key_field.is_some() || options.value_field.is_some() {
+        return None;
+    }
+
+    let mut flags = vec![shell_quote_option("--key-field", mapping.field_name(KEY_SLOT)?)];
+    for (flag, slot) in [
+        ("--partition-field", PARTITION_SLOT),
+        ("--offset-field", OFFSET_SLOT),
+        ("--timestamp-field", TIMESTAMP_SLOT),
+    ] {
+        if options.explicit_field(slot).is_none()
+            && let Some(field) = mapping.field_name(slot)
+        {
+            flags.push(shell_quote_option(flag, field));
+        }
+    }
+    Some(flags.join(" "))
 }
 
 /// Finds the column at the path `field`, and checks that it can fill `slot`. `paths` has the path

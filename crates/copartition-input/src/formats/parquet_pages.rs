@@ -5,6 +5,7 @@
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read};
+use std::sync::Arc;
 
 use bytes::Bytes;
 use parquet::basic::Encoding;
@@ -26,17 +27,22 @@ const MAX_LENGTHS_PER_PAGE: u64 = 1 << 24;
 
 /// A file from which the Parquet crate reads pages. The crate has no limit for their size, and does
 /// not expose their headers, but it reads each header from a stream of its own.
-pub(super) struct PageFile(pub(super) File);
+pub(super) struct PageFile {
+    pub(super) file: Arc<File>,
+    /// What the user can do about a page that is too large.
+    pub(super) hint: Arc<str>,
+}
 
 /// The stream of one page header, which fails if the page is too large.
 pub(super) struct PageHeaderReader {
     input: BufReader<File>,
     is_checked: bool,
+    hint: Arc<str>,
 }
 
 impl Length for PageFile {
     fn len(&self) -> u64 {
-        self.0.len()
+        self.file.len()
     }
 }
 
@@ -44,11 +50,12 @@ impl ChunkReader for PageFile {
     type T = PageHeaderReader;
 
     fn get_read(&self, start: u64) -> Result<PageHeaderReader> {
-        Ok(PageHeaderReader { input: self.0.get_read(start)?, is_checked: false })
+        let input = self.file.get_read(start)?;
+        Ok(PageHeaderReader { input, is_checked: false, hint: Arc::clone(&self.hint) })
     }
 
     fn get_bytes(&self, start: u64, length: usize) -> Result<Bytes> {
-        self.0.get_bytes(start, length)
+        self.file.get_bytes(start, length)
     }
 }
 
@@ -59,8 +66,8 @@ impl Read for PageHeaderReader {
             && size > MAX_PAGE_BYTES
         {
             return Err(io::Error::other(format!(
-                "a page has {size} bytes, and the limit is {MAX_PAGE_BYTES}: write the file \
-                 without its large values, or with smaller row groups"
+                "a page has {size} bytes, and the limit is {MAX_PAGE_BYTES}: {}",
+                self.hint
             )));
         }
         self.input.read(buffer)

@@ -56,6 +56,8 @@ pub struct ReadOptions {
     /// `ReadPurpose::EachKey`: detection may then read ahead, since no writer is waiting for a
     /// result.
     pub is_file: bool,
+    /// Whether a list of keys such as `1007.0` or `b'user-1'` only gets a warning, and no error.
+    pub allows_literals: bool,
     /// Whether the user was asked for lines of a key and its partition, so that this format is not
     /// a guess.
     pub expects_key_partition_pairs: bool,

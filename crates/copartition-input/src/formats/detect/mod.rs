@@ -45,6 +45,7 @@ use self::selection::Selection;
 use super::dump_tools::DUMP_HINT;
 use super::input_format::InputFormat;
 use super::input_head::InputHead;
+use super::key_literals::is_literal;
 use super::read_options::{ReadOptions, ReadPurpose};
 use super::row::{KEY_SLOT, PARTITION_SLOT};
 
@@ -181,7 +182,10 @@ fn is_first_line_enough(
     head.keep_first_line();
     match candidates::list_candidates(head, explicit_format, options) {
         Ok(Candidates { formats, fallback: Fallback::KeyList }) => {
-            let is_key = head.lines().next().is_some_and(key_list::is_plain_key);
+            // Only the next lines show whether `1007.0` is an id or one of many decimals.
+            let is_key = head.lines().next().is_some_and(|line| {
+                key_list::is_plain_key(line) && (options.allows_literals || !is_literal(line))
+            });
             formats.is_empty()
                 && is_key
                 && unsupported_formats::reject_documents(head, options).is_ok()
