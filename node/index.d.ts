@@ -627,8 +627,8 @@ export interface VerifyOptions extends KeyMemoryOptions {
   only?: Iterable<KeyValue> | undefined
   /**
    * How many records may be on a wrong partition: a number or `'0.5%'`; default 0. An id that is
-   * written in two ways, on different partitions, counts as one such record, unless the two ways
-   * are two schemas.
+   * written in two ways, on different partitions, counts as one such record. Two schemas count
+   * only if one has replaced the other.
    */
   maxMismatch?: number | string | undefined
   /**
@@ -701,6 +701,7 @@ export interface SpreadOptions extends KeyMemoryOptions {
 /**
  * Counts how records spread over partitions, and explains why. With more than 500,000 distinct
  * keys, their number is an estimate, and the counts of the hot keys have a guaranteed error.
+ * If you name a partitioner, an `observed` record that it puts elsewhere is an error.
  *
  * @throws RangeError as {@link verify}
  * @throws TypeError `key_type`, `unknown_partitioner`
@@ -814,17 +815,23 @@ export interface ChooseKeyOptions {
 
 /**
  * Compares the fields of events as keys, and finds good ones. A nested field has a dotted path,
- * such as `order.id`. `partitions` is 12 by default.
+ * such as `order.id`. `partitions` is 12 by default, and the load is that with `partitioner`.
  *
  * @throws RangeError `partition_count`, `input`
- * @throws TypeError `key_type`
+ * @throws TypeError `key_type`, `unknown_partitioner`
  * @example
  * chooseKey(Array.from({ length: 600 }, (_, n) => ({ userId: n % 99, n }))).keys[0].fields // [ 'userId' ]
  */
 export function chooseKey(
   events: Iterable<object>,
   partitions?: number,
+  partitioner?: string,
   options?: ChooseKeyOptions,
+): KeyChoice
+export function chooseKey(
+  events: Iterable<object>,
+  partitions: number | undefined,
+  options: ChooseKeyOptions | undefined,
 ): KeyChoice
 
 /** The options of {@link keysFor}. */

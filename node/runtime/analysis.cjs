@@ -89,10 +89,11 @@ function explain(key, partitions, options) {
 }
 
 /** @type {AnalysisFunction} */
-function chooseKey(events, partitions, options) {
+function chooseKey(events, partitions, partitioner, options) {
+  const [name, userOptions] = splitNameAndOptions(partitioner, options)
   // If `events` is not iterable, it is passed on unchanged, and the native module rejects it.
   const jsonEvents = list(events, eventToJson)
-  return JSON.parse(analysis.chooseKey(list, jsonEvents ?? events, partitions, options))
+  return JSON.parse(analysis.chooseKey(list, jsonEvents ?? events, partitions, name, userOptions))
 }
 
 /** @type {AnalysisFunction} */

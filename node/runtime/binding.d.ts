@@ -67,7 +67,7 @@ export declare function givenPartition(partition: Value, partitions: Count): num
 export declare function checkConfig(toArray: any, client: ClientName, settings: Optional<any>, like: Optional<LikeName>): string
 
 /** Rates fields of sample events as candidates for the record key. Each event is a JSON string. */
-export declare function chooseKey(toArray: any, events: any, partitions: Optional<Count>, options: any): string
+export declare function chooseKey(toArray: any, events: any, partitions: Optional<Count>, partitioner: Optional<PartitionerName>, options: any): string
 
 /** An element of the result of `clients`. */
 export interface ClientInfo {

@@ -1065,12 +1065,12 @@ export interface Verified {
   readonly fixes: Fix[];
   /**
    * The other partitioner that wrote the whole topic, which is then consistent in itself; null if
-   * there is none.
+   * there is none, or if only a part of the topic was checked.
    */
   readonly writtenBy: string | null;
   /**
    * The ids that are written in two ways. Those on two partitions count towards the limit of wrong
-   * records, unless the two ways are two schemas.
+   * records. Two schemas count only if one has replaced the other.
    */
   readonly twoEncodings: TwoEncodings[];
   /**
@@ -1095,11 +1095,6 @@ export interface Verified {
    * compare with the history's time. Absent if there are none.
    */
   readonly undatedRecords?: number | null;
-  /**
-   * True if `wrong_records` is a lower bound, because a dead-letter topic without headers has too
-   * many keys; otherwise absent.
-   */
-  readonly wrongRecordsPartial?: boolean;
 }
 
 /** A key that was made for a partition. */
@@ -1398,7 +1393,8 @@ export interface Plan {
   readonly nullKey: Policies;
   /**
    * Partition counts near the new count that would move fewer keys, with the smallest share first.
-   * All of them are greater than the old count.
+   * All of them are greater than the old count. It is empty if the partitioner does not explain the
+   * records.
    */
   readonly countsThatMoveLess: CountShare[];
   /**
@@ -1417,7 +1413,8 @@ export interface Plan {
   readonly flows?: Flow[] | null;
   /**
    * The fullest partition's share of the records with the new partitioner and partition count. It
-   * is null in the same cases as fullest_share_before.
+   * is null in the same cases as fullest_share_before, but a new partitioner that you name need not
+   * explain the records.
    */
   readonly fullestShareAfter?: number | null;
   /**
@@ -1534,6 +1531,8 @@ export interface KeyChoice {
   readonly schema: number;
   /** The topic's partition count. */
   readonly partitions: number;
+  /** The partitioner whose load was rated. */
+  readonly partitioner: string;
   /** The total number of records. */
   readonly records: number;
   /**

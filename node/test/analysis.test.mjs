@@ -248,6 +248,22 @@ test('events are objects, whose fields may be of any type', () => {
   assert.equal(chooseKey(events(), 6, { keys: [['user.id', 'at']] }).keys[0].distinctKeys, 3000)
 })
 
+test('chooseKey rates the load with the named partitioner', () => {
+  const events = Array.from({ length: 1200 }, (_, n) => ({ site: `dc-${(n % 16) + 1}` }))
+  assert.equal(chooseKey(events, 3, { keys: ['site'] }).partitioner, 'java')
+  const choice = chooseKey(events, 3, 'librdkafka', { keys: ['site'] })
+  assert.equal(choice.partitioner, 'librdkafka:consistent_random')
+  // CRC-32 puts 10 of the 16 sites on one partition.
+  assert.equal(choice.keys[0].skew, (10 * 3) / 16)
+})
+
+test('spread refuses observed partitions that contradict a named partitioner', () => {
+  const users = ['user-1', 'user-3']
+  assert.equal(spread(users, 6, 'java', { observed: [2, 5] }).records, 2)
+  assert.equal(spread(users, 6, { observed: [0, 0] }).perPartition[0].records, 2)
+  assert.throws(() => spread(users, 6, 'java', { observed: [2, 0] }), /plan --to-partitioner java/)
+})
+
 test('labels and rules keep their names', () => {
   const labels = keys.map((_, at) => (at % 2 ? '__proto__' : 'web_app'))
   const [part] = identify(keys, java, 12, { labels }).parts

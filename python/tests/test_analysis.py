@@ -6,6 +6,7 @@ import json
 import math
 import pickle
 import threading
+import zlib
 from collections import Counter
 from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta, timezone
@@ -527,6 +528,27 @@ def test_events_are_dictionaries_or_columns_of_any_values() -> None:
     assert copartition.choose_key(columns) == found
     joined = copartition.choose_key(rows, 6, keys=[("user.id", "at")]).keys[0]
     assert (joined.distinct_keys, joined.key_bytes) == (3000, b"0:2026-12-01 00:00:00")
+
+
+def test_choose_key_rates_the_load_with_the_named_partitioner() -> None:
+    sites = [f"dc-{number}" for number in range(1, 17)]
+    events = [{"site": site} for site in sites * 75]
+    assert copartition.choose_key(events, 3).partitioner == "java"
+
+    # librdkafka's default is CRC-32.
+    fullest = max(Counter(zlib.crc32(site.encode()) % 3 for site in sites).values())
+    choice = copartition.choose_key(events, 3, "librdkafka")
+    assert choice.keys[0].skew == pytest.approx(fullest / (16 / 3))
+    assert choice.partitioner == "librdkafka:consistent_random"
+    assert choice.partitioner in str(choice)
+
+
+def test_spread_refuses_observed_partitions_that_contradict_a_named_partitioner() -> None:
+    keys, observed = ["user-1", "user-3"], [2, 5]
+    assert copartition.spread(keys, 6, "java", observed=observed).records == 2
+    assert copartition.spread(keys, 6, observed=[0, 0]).per_partition[0].records == 2
+    with pytest.raises(copartition.Error, match="plan --to-partitioner java"):
+        copartition.spread(keys, 6, "java", observed=[2, 0])
 
 
 @pytest.mark.parametrize(

@@ -101,9 +101,9 @@ use copartition_message::{error, secret};
 pub use analysis::Analysis;
 pub use answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
 pub use arguments::{
-    MemorySize, MismatchLimit, PartitionCountPeriod, check_period, epoch_to_millis,
-    format_timestamp, fractional_epoch_to_millis, parse_timestamp, parse_timestamp_or_age,
-    parse_unsigned, set_clock, zero_fraction_separator,
+    MAX_VERSION_BYTES, MemorySize, MismatchLimit, PartitionCountPeriod, check_period,
+    epoch_to_millis, format_timestamp, fractional_epoch_to_millis, parse_timestamp,
+    parse_timestamp_or_age, parse_unsigned, set_clock, zero_fraction_separator,
 };
 pub use clients::{
     ClientSetting, Clients, Fix, PartitionerNames, PolicyDifference, RemedySetting, Settings,
@@ -154,8 +154,8 @@ pub use questions::key_forms::{
 };
 pub use questions::keys_for::{KeyFor, KeysFor, KeysForOptions};
 pub use questions::plan::{
-    Checklist, CountShare, Flow, MoveCounter, MovedKey, Partitioning, Plan, PlanAnalysis,
-    PlanCounts, PlanOptions, PlanSide, PlanTotals, Policies, PolicyMet,
+    Checklist, CountComparison, CountShare, Flow, MoveCounter, MovedKey, Partitioning, Plan,
+    PlanAnalysis, PlanCounts, PlanOptions, PlanSide, PlanTotals, Policies, PolicyMet,
 };
 pub use questions::probe_keys::{ProbeKeys, make_probe_keys};
 #[cfg(feature = "command")]

@@ -28,6 +28,9 @@ pub const SCAN_KEY_MEMORY: usize = 32 << 20;
 /// The largest partition count for which per-partition counters are kept.
 pub const MAX_COUNTED_PARTITIONS: u32 = copartition::PartitionCount::MAX_COUNTED;
 
+/// The most partition counts that `plan` compares in one run. Each of them costs a pass over the keys.
+pub const MAX_COMPARED_COUNTS: usize = 100;
+
 /// The maximum number of records that `find` lists in one result.
 pub const MAX_LISTED_RECORDS: usize = 100_000;
 

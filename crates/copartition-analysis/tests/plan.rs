@@ -266,10 +266,10 @@ fn doubling_is_suggested_only_if_it_moves_fewer_of_the_actual_keys() -> TestResu
         let text = requested.to_report("", 0).to_text(terminal);
         let is_better = moved_by_doubling < moved_key_count(&requested);
         assert_eq!(requested.totals.counts_that_move_less.len(), usize::from(is_better), "{text}");
-        // Each of the 10 keys is 10% of the topic.
-        assert_eq!(
-            text.contains(&format!("24 partitions ({}.0%)", moved_by_doubling * 10)),
-            is_better
+        // The report has the load instead, which the suggested count may make worse.
+        assert!(
+            text.contains("the fullest partition") && !text.contains("24 partitions"),
+            "{text}"
         );
         suggestion_count += usize::from(is_better);
     }

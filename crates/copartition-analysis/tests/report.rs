@@ -330,15 +330,13 @@ fn the_plan_page_shows_every_flow_the_busiest_keys_and_the_checklists() -> TestR
         assert!(page.contains(&title), "{title}");
     }
 
-    assert!(!plan.totals.checklists.is_empty() && !plan.totals.counts_that_move_less.is_empty());
+    assert!(!plan.totals.checklists.is_empty());
     for step in plan.totals.checklists.iter().flat_map(|checklist| &checklist.steps) {
         // The page uses other placeholders than the JSON document, and shows commands separately.
         let step = step.replace("BOOTSTRAP", "BROKER").replace("OLD", "TOPIC");
         step.split(" Run: ").for_each(|text_or_command| assert_shows(&page, text_or_command));
     }
-    for suggestion in &plan.totals.counts_that_move_less {
-        assert_shows(&page, &format!("{} partitions", suggestion.partitions));
-    }
+    assert_shows(&page, "the fullest partition gets");
     assert_shows(&page, "The busiest keys that move");
 
     let without_keys = MoveCounter::new(java_partitioning(6)?, java_partitioning(9)?)

@@ -4,11 +4,11 @@
 use std::ffi::OsString;
 
 use clap::Args;
-use copartition_analysis::report::shell_quote_path;
+use copartition_analysis::report::{shell_quote, shell_quote_path};
 use copartition_analysis::{Analysis, AnalysisResult, ChooseKeyOptions};
 use copartition_input::InputFormat;
 
-use crate::args::{OutputFormat, ReportArgs, name_parser, parse_partition_count};
+use crate::args::{OutputFormat, PartitionerArg, ReportArgs, name_parser, parse_partition_count};
 use crate::error::CliResult;
 use crate::input::{FileArgs, ReadRequirements, ReadSummary, describe_files};
 use crate::output::Output;
@@ -40,6 +40,8 @@ pub(crate) struct ChooseKeyArgs {
     /// The number of partitions in the topic [default: 12]
     #[arg(short = 'n', long, value_name = "N", allow_negative_numbers = true)]
     partitions: Option<String>,
+    #[command(flatten)]
+    partitioner: PartitionerArg,
     /// The format of the input files [default: detected]
     #[arg(long, value_name = "FORMAT", value_parser = name_parser(InputFormat::ALL.map(InputFormat::name), InputFormat::from_name))]
     input: Option<InputFormat>,
@@ -55,7 +57,10 @@ pub(crate) struct ChooseKeyArgs {
 
 pub(crate) fn run(args: &ChooseKeyArgs, output: &mut Output) -> CliResult {
     let page = args.report.html.open()?;
+    let resolved = args.partitioner.resolve()?;
+    args.partitioner.print_notes(&resolved, args.report.format());
     let options = ChooseKeyOptions {
+        partitioner: Some(resolved),
         partitions: args.partitions.as_deref().map(parse_partition_count).transpose()?,
         keys: args.key.iter().map(|key| key.split(',').map(Into::into).collect()).collect(),
         entity: args.entity.clone(),
@@ -83,6 +88,9 @@ pub(crate) fn run(args: &ChooseKeyArgs, output: &mut Output) -> CliResult {
     let mut arguments: Vec<String> =
         args.files.iter().map(|file| shell_quote_path(&file.to_string_lossy())).collect();
     arguments.push(format!("-n {}", result.partitions));
+    if args.partitioner.is_specified() {
+        arguments.push(format!("-P {}", shell_quote(result.partitioner)));
+    }
     arguments.extend(file_args.to_cli_arguments(args.report.display.redact));
     let arguments = arguments.join(" ");
 
@@ -93,7 +101,7 @@ pub(crate) fn run(args: &ChooseKeyArgs, output: &mut Output) -> CliResult {
 
 const EXAMPLES: &str = r"Examples:
   $ copartition choose-key examples/data/flights.csv --weight-field count
-  flights.csv: origin,destination is a good key for 12 partitions
+  flights.csv: origin,destination is a good key for 12 partitions with java
 
   key                 verdict
   origin,destination  good: even load; keeps order only within each

@@ -52,6 +52,7 @@ impl Output {
             result
                 .to_report(&name, max_rows)
                 .with_input(&arguments)
+                .with_whole_input(input.to_whole_input_arguments(args.display.redact))
                 .with_live_input(input.is_live())
         };
         let exit_code = self.print_result_with(args, page, &result, summary, &make_report)?;

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Literal, TypeVar
 from copartition import _native
 from copartition._events import json_events
 from copartition._result import Answer
-from copartition._unnamed_partitioner import passes_none_if_unnamed
 from copartition.results import (
     CheckedConfig,
     Compared,
@@ -204,10 +203,10 @@ def verify(
     `key_format` and `weights` are as for `identify`. `history` has the partition counts that the
     topic had, the oldest first: `'12,24@TIME'`. `only` are the keys to check; default all.
     `max_mismatch` is how many records may be on a wrong partition: a number, or a share like
-    `'0.5%'`. An id that is written in two ways, on different partitions, counts as one such record,
-    unless the two ways are two schemas. `min_keys` is how many keys must be checked; with 0, an
-    input without records passes. The first `top` mismatches are listed; the `line` of each is its
-    index in `keys`. `key_memory` is as for `identify`.
+    `'0.5%'`. An id that is written in two ways, on different partitions, counts as one such record;
+    two schemas count only if one has replaced the other. `min_keys` is how many keys must be
+    checked; with 0, an input without records passes. The first `top` mismatches are listed; the
+    `line` of each is its index in `keys`. `key_memory` is as for `identify`.
 
     Raises the same as `identify`, and `Error` with the code `unknown_partitioner`.
 
@@ -300,11 +299,10 @@ def plan(
     return answer(Plan, _native.plan(given, asked))
 
 
-@passes_none_if_unnamed
 def spread(
     keys: Keys,
     partitions: SupportsIndex,
-    partitioner: str = "java",
+    partitioner: str | None = None,
     *,
     observed: Numbers | None = None,
     key_format: KeyFormat | None = None,
@@ -316,8 +314,9 @@ def spread(
 ) -> Spread:
     """Counts how records spread over partitions, and explains why.
 
-    A record is counted on its `observed` partition, or else where `partitioner` puts its key. So
-    leave out `observed` to see the load that `partitioner` would give. `unassigned` is how to count
+    A record is counted on its `observed` partition, or else where `partitioner` puts its key; the
+    default is `java`. If you name a partitioner, a record that it puts elsewhere raises `Error`:
+    leave out `observed` to see the load that it would give. `unassigned` is how to count
     records without a partition: `'apart'`, `'round-robin'`, `'sticky:RECORDS_PER_BATCH'` or
     `'builtin:BYTES'`, with `seed` for random choices. The `top` busiest keys are listed.
     `key_format` and `key_memory` are as for `identify`.
@@ -367,6 +366,7 @@ def explain(
 def choose_key(
     events: Events,
     partitions: SupportsIndex = 12,
+    partitioner: str = "java",
     *,
     keys: Iterable[str | Sequence[str]] = (),
     entity: str | None = None,
@@ -378,9 +378,10 @@ def choose_key(
     iterable with a dictionary for each event. `keys` are those to compare: a field's name, or
     several names for a key with several fields; default all fields. `entity` is the field that
     identifies what must stay in order. `weight` is the field with the number of records that an
-    event stands for.
+    event stands for. The load of each key is that with `partitioner`.
 
-    Raises `Error` with the code `partition_count`, or `input` for a field that no event has.
+    Raises `Error` with the code `partition_count` or `unknown_partitioner`, or `input` for a field
+    that no event has, and for a key whose ids are floats such as `5000.0`.
 
     >>> events = [{'user': f'user-{n % 300}', 'event': n} for n in range(3000)]
     >>> found = copartition.choose_key(events)
@@ -389,6 +390,7 @@ def choose_key(
     """
     asked = {
         "partitions": partitions,
+        "partitioner": partitioner,
         "keys": [[key] if isinstance(key, str) else list(key) for key in keys],
         "entity": entity,
         "weight": weight,

@@ -1847,14 +1847,14 @@ class Verified(Answer):
     @property
     def written_by(self) -> str | None:
         """The other partitioner that wrote the whole topic, which is then consistent in itself;
-        null if there is none.
+        null if there is none, or if only a part of the topic was checked.
         """
         return self._given["written_by"]
 
     @property
     def two_encodings(self) -> list[TwoEncodings]:
         """The ids that are written in two ways. Those on two partitions count towards the limit of
-        wrong records, unless the two ways are two schemas.
+        wrong records. Two schemas count only if one has replaced the other.
         """
         return self._made(TwoEncodings, "two_encodings")
 
@@ -1890,13 +1890,6 @@ class Verified(Answer):
         timestamp to compare with the history's time. Absent if there are none.
         """
         return self._given.get("undated_records")
-
-    @property
-    def wrong_records_partial(self) -> bool | None:
-        """True if `wrong_records` is a lower bound, because a dead-letter topic without headers has
-        too many keys; otherwise absent.
-        """
-        return self._given.get("wrong_records_partial")
 
 
 class KeyFor(Result):
@@ -2453,7 +2446,8 @@ class Plan(Answer):
     @property
     def counts_that_move_less(self) -> list[CountShare]:
         """Partition counts near the new count that would move fewer keys, with the smallest share
-        first. All of them are greater than the old count.
+        first. All of them are greater than the old count. It is empty if the partitioner does
+        not explain the records.
         """
         return self._made(CountShare, "counts_that_move_less")
 
@@ -2481,7 +2475,8 @@ class Plan(Answer):
     @property
     def fullest_share_after(self) -> float | None:
         """The fullest partition's share of the records with the new partitioner and partition
-        count. It is null in the same cases as fullest_share_before.
+        count. It is null in the same cases as fullest_share_before, but a new partitioner that
+        you name need not explain the records.
         """
         return self._given.get("fullest_share_after")
 
@@ -2675,6 +2670,11 @@ class KeyChoice(Answer):
     def partitions(self) -> int:
         """The topic's partition count."""
         return self._given["partitions"]
+
+    @property
+    def partitioner(self) -> str:
+        """The partitioner whose load was rated."""
+        return self._given["partitioner"]
 
     @property
     def records(self) -> int:

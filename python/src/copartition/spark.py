@@ -12,7 +12,6 @@ import copartition
 from copartition import Partitioner, Topic
 from copartition._native import DropIn
 from copartition._requirement import requirement
-from copartition._unnamed_partitioner import passes_none_if_unnamed
 
 with requirement(
     "copartition.spark needs PySpark 4.1 or later and pyarrow",
@@ -160,11 +159,10 @@ def split_keys(
     )
 
 
-@passes_none_if_unnamed
 def spread(
     frame: DataFrame,
     partitions: int,
-    partitioner: str = "java",
+    partitioner: str | None = None,
     *,
     key: Column | str = "key",
     partition: Column | str | None = None,
@@ -174,8 +172,8 @@ def spread(
 ) -> Spread:
     """Counts how rows would spread over a topic's partitions, and explains why.
 
-    With the column `partition`, a record is counted on the partition that it has there, whatever
-    `partitioner` is. The others are as for `identify` and `copartition.spread`.
+    With the column `partition`, a record is counted on the partition that it has there. The
+    others are as for `identify` and `copartition.spread`.
 
     >>> records = session.createDataFrame([('user-1',), ('user-2',), ('user-3',)], 'key string')
     >>> [load.records for load in copartition.spark.spread(records, 6).per_partition]

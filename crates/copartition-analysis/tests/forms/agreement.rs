@@ -145,16 +145,17 @@ fn watch_infers_the_partitioner_of_the_active_producer() -> TestResult {
 }
 
 #[test]
-fn watch_and_verify_agree_on_dead_letters() -> TestResult {
+fn verify_cannot_tell_about_the_dead_letters_that_watch_accepts() -> TestResult {
     for (sources, is_healthy) in [(&["murmur2", "crc32"][..], true), (&["crc32"], false)] {
         let mut topic = Topic::new("orders.DLT", 6)?;
         for (first, rule) in (0..).step_by(80).zip(sources) {
             topic = topic.send(rule, user_keys(first..first + 80))?;
         }
 
-        let wrong = topic.verify()?.totals.wrong_records;
-        assert_eq!(wrong == 0, is_healthy);
-        assert_eq!(count_wrong_records(&mut new_watcher(&topic)?, topic)?, wrong);
+        let totals = topic.verify()?.totals;
+        let expected = if is_healthy { (None, 0) } else { (Some(false), totals.wrong_records) };
+        let wrong_in_watch = count_wrong_records(&mut new_watcher(&topic)?, topic)?;
+        assert_eq!((totals.passed, wrong_in_watch), expected);
     }
     Ok(())
 }

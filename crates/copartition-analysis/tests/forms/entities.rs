@@ -180,16 +180,6 @@ const TWO_FORMS: [(Serializer, Serializer, &str); 35] = [
     ),
 ];
 
-/// The descriptions in [`TWO_FORMS`] of the pairs that differ in their schema, and not in their
-/// serializer.
-const TWO_SCHEMAS: [&str; 5] = [
-    "with schema id 2",
-    "with schema id 100301",
-    "in Connect's envelope with the schema",
-    "with Glue's schema version 22222222-2222-",
-    "with Apicurio's 8-byte id 2",
-];
-
 #[test]
 fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
     for (case, (old, new, description)) in TWO_FORMS.into_iter().enumerate() {
@@ -216,12 +206,11 @@ fn an_entity_in_two_forms_is_reported_by_every_question() -> TestResult {
         assert_eq!(split.report().severity(), Severity::Failure, "{case}");
         assert_eq!(both.identify()?.report().severity(), Severity::Failure, "{case}");
 
-        // Each key is on its correct partition, so `verify` passes if the forms are two schemas.
+        // Each key is on its correct partition, but the new form has moved the ids.
         let verified = both.verify()?;
-        let has_two_schemas = TWO_SCHEMAS.contains(&description);
         assert_eq!(
             (verified.totals.passed, verified.ids_in_two_forms.len()),
-            (Some(has_two_schemas), 1),
+            (Some(false), 1),
             "{case}"
         );
 

@@ -58,14 +58,17 @@ fn verify_counts_an_id_whose_two_forms_are_on_two_partitions() -> TestResult {
 }
 
 #[test]
-fn verify_passes_two_forms_on_one_partition_and_two_schemas() -> TestResult {
+fn verify_passes_two_forms_on_one_partition_and_two_schemas_side_by_side() -> TestResult {
     let two_forms = History::new([JAVA.form(Digits), JAVA.form(Long)]);
-    let two_schemas =
+    let replaced_schema =
         History::new([JAVA.form(Avro(1)).days(0..10), JAVA.form(Avro(2)).days(10..TODAY)]);
-    for history in [History { partition_count: 1, ..two_forms }, two_schemas] {
-        let topic = history.to_topic()?;
-        assert_eq!(commands::verify(&topic)?.exit_code, 0);
-        assert_eq!(commands::split_keys(&topic)?.exit_code, 1);
+    for (topic, verify, split_keys) in [
+        (History { partition_count: 1, ..two_forms }.to_topic()?, 0, 1),
+        (topic_with_two_schemas()?, 0, 3),
+        (replaced_schema.to_topic()?, 1, 1),
+    ] {
+        assert_eq!(commands::verify(&topic)?.exit_code, verify);
+        assert_eq!(commands::split_keys(&topic)?.exit_code, split_keys);
     }
     Ok(())
 }
@@ -89,7 +92,7 @@ fn the_same_ids_under_two_schema_ids_cannot_pass_but_the_suggested_check_does() 
         let command = lines.find(|line| line.contains("copartition verify")).ok_or("no command")?;
         assert_eq!(commands::run(&command.replace("PARTITIONER", "java"), &topic)?.exit_code, 0);
     }
-    assert_eq!(commands::scan(&topic)?.exit_code, 0);
+    assert_eq!(commands::scan(&topic)?.exit_code, 3);
     Ok(())
 }
 

@@ -77,7 +77,7 @@ test_at_each_scale! {
     placement::growth_is_located,
     placement::missed_tombstones_are_counted,
     placement::offsets_order_a_partition_despite_clock_skew,
-    dead_letters::split_dead_letters_are_counted,
+    dead_letters::split_dead_letters_fail,
     escapes::ids_in_two_forms_are_counted,
     escapes::few_ids_without_escapes_are_no_exact_count,
     escapes::ids_in_two_spellings_are_counted,

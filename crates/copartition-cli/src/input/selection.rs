@@ -14,7 +14,7 @@ const MIB: usize = 1 << 20;
 /// The flags that select records by time or by key, and limit how many keys are kept.
 #[derive(Args)]
 pub(super) struct SelectionArgs {
-    /// Use only records from this time on. In a live topic without --until or -o, that is each
+    /// Use only records from this time on. A check of a live topic without --until or -o reads each
     /// partition's first record with such a timestamp, and all records after it. TIME is an age such
     /// as 90s, 30m, 1h or 2d, a UTC date or time such as 2026-11-30 or 2026-11-30T02:10, or seconds
     /// or milliseconds since 1970

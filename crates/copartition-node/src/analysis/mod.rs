@@ -243,6 +243,7 @@ fn choose_key(
     to_array: Value<'_>,
     events: Value<'_>,
     partitions: Optional<Count>,
+    partitioner: Optional<PartitionerName>,
     options: Value<'_>,
 ) -> napi::Result<String> {
     run_to_json(to_array.env, || {
@@ -250,6 +251,7 @@ fn choose_key(
             let read_candidates = |value, name| read_candidate_keys(to_array, name, value);
             let options = ChooseKeyOptions {
                 partitions: partitions.0.as_ref().map(|count| count.0),
+                partitioner: partitioner.0.as_ref().map(|name| name.0),
                 keys: reader.get(c"keys", read_candidates)?.unwrap_or_default(),
                 entity: reader.get(c"entity", text::read_string)?,
                 ..Default::default()

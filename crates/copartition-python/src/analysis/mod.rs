@@ -243,6 +243,7 @@ pub(crate) fn choose_key(
 ) -> PyResult<AnalysisOutput> {
     let options = ChooseKeyOptions {
         partitions: asked.get("partitions", |value, _| partition_count::extract(value))?,
+        partitioner: asked.get("partitioner", extract_partitioner)?,
         keys: asked.get("keys", |value, _| value.extract())?.unwrap_or_default(),
         entity: asked.get_nullable("entity", extract_string)?,
         ..Default::default()

@@ -101,9 +101,9 @@ def test_a_keys_records_are_found_without_joining_a_group(admin, new_topic):
 def test_a_key_that_is_not_there_is_not_found(new_topic):
     topic = new_topic(6)
     topic.send([b"user-1"])
-    found, said = find(topic, exits=3)
+    found, said = find(topic, "-P", "java", exits=3)
     assert found["records"] == [] and "--all-partitions to search the other 5" in said
-    found, said = find(topic, "--all-partitions", exits=3)
+    found, said = find(topic, exits=3)
     assert found["records"] == [] and said.endswith("not found on any partition\n")
 
 
@@ -124,13 +124,19 @@ def test_a_split_key_fails_although_the_reader_has_stopped(new_topic):
     assert done.returncode == 1
 
 
-def test_a_split_key_is_found_elsewhere_only_when_all_partitions_are_read(new_topic):
+def test_a_split_key_is_found_elsewhere_unless_a_partitioner_is_named(new_topic):
     topic = new_topic(6)
     topic.send([b"user-3"])
     topic.send([b"user-3"], partition_of=lambda key: 0)
     topic.send([b"user-3"])
-    assert len(find(topic)[0]["records"]) == 2
-    found, _ = find(topic, "--all-partitions", exits=1)
+    live = ("find", KEY, "-t", topic.name, "-b", topic.bootstrap_servers)
+    note = "only the key's own partition was read"
+    for output_format in ("table", "json", "ndjson", "csv"):
+        assert note in run(*live, "-P", "java", "--format", output_format).stderr
+        assert note not in run(*live, "--format", output_format, exits=1).stderr
+    assert len(find(topic, "-P", "java")[0]["records"]) == 2
+    found, _ = find(topic, exits=1)
+    assert find(topic, "-P", "java", "--all-partitions", exits=1)[0] == found
     assert [record["partition"] for record in found["records"]] == [5, 5, 0]
     (elsewhere,) = found["elsewhere"]
     assert (elsewhere["partition"], elsewhere["written"]) == (0, "among")
@@ -162,9 +168,9 @@ def test_records_that_the_client_places_are_looked_for_everywhere(new_topic):
     topic = new_topic(6)
     topic.send([None, None, b"user-3"], partition_of=lambda key: 2)
     arguments = ("find", "--no-key", "-t", topic.name, "-b", topic.bootstrap_servers)
-    refused = run(*arguments, exits=2).stderr
+    refused = run(*arguments, "-P", "java", exits=2).stderr
     assert "add --all-partitions" in refused
-    rows = run(*arguments, "--all-partitions", "--format", "csv").stdout.splitlines()
+    rows = run(*arguments, "--format", "csv").stdout.splitlines()
     assert len(rows) == 3 and rows[1].startswith(",null,2,0,")
 
 

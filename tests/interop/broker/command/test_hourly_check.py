@@ -1,6 +1,9 @@
 """Follows the hourly checks of docs/tasks/watch-a-topic.md while a topic's key form changes."""
 
-from staged import run
+import shlex
+import zlib
+
+from staged import answer, run
 
 IDS = range(1000, 1120)
 
@@ -26,14 +29,32 @@ def test_verify_passes_again_once_the_old_form_has_left_its_offsets(new_topic):
     check("verify", topic, exits=0)
 
 
-def test_split_keys_notices_a_change_of_the_schema(new_topic):
+def test_verify_and_split_keys_notice_a_change_of_the_schema(new_topic):
     topic = new_topic(3)
     topic.send(avro_keys(7) * 4)
     check("split-keys", topic, exits=0)
 
     topic.send(avro_keys(8))
-    check("verify", topic, exits=0)
+    check("verify", topic, exits=1)
     check("split-keys", topic, exits=1)
 
     topic.send(avro_keys(8) * 3)
+    check("verify", topic, exits=0)
     check("split-keys", topic, exits=0)
+
+
+def test_after_a_change_of_the_client_the_suggested_command_finds_the_split_keys(new_topic):
+    topic = new_topic(3)
+    keys = [b"user-%d" % number for number in IDS]
+    topic.send(keys)
+    topic.send(keys * 4, partition_of=lambda key: zlib.crc32(key) % 3)
+    for start in (("-o", -100), ("--since", "1h", "-o", -100)):
+        hourly = ("verify", "-b", topic.bootstrap_servers, "-t", topic.name, *start)
+        assert answer(*hourly, exits=1)["written_by"] is None
+        report = run(*hourly, exits=1).stdout
+        assert "only a part of the topic was checked" in report
+
+        (suggested,) = (line for line in report.splitlines() if "copartition identify" in line)
+        whole = answer(*shlex.split(suggested)[1:], exits=1)
+        assert whole["records"] == 5 * len(keys)
+        assert whole["split_keys"] > 0

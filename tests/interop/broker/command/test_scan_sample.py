@@ -1,5 +1,7 @@
 """`scan` never calls a topic healthy for records that it did not reach."""
 
+import random
+
 import pytest
 from confluent_kafka import KafkaError
 from mock_cluster import mock_cluster
@@ -104,6 +106,43 @@ def test_producers_that_disagree_in_a_sample_need_a_full_read(shop, new_topic):
     run("split-keys", *cluster, "-t", topic)
     run(*both, "--sample", 1000, "--exclude", topic)
     run(*both, "--sample", 4000)
+
+
+@pytest.mark.parametrize("repeated_keys", [0, 400])
+def test_a_sample_that_no_partitioner_explains_needs_a_full_read(shop, new_topic, repeated_keys):
+    topic, keyless, healthy = (new_topic(6).name for _ in range(3))
+    shop.send(healthy, KEYS)
+    shop.send(keyless, [None] * 4000)
+    # The sample has the oldest and the newest records, and so the repeated keys are between them.
+    keys = [f"order-{number}" for number in range(20_000)]
+    keys[12_000 : 12_000 + repeated_keys] = keys[6_000 : 6_000 + repeated_keys]
+    draw = random.Random(1).randrange
+    shop.send(topic, keys, more=lambda _: {"partition": draw(6)})
+    cluster = ("-b", shop.servers, "--timeout", 60)
+    scan_all = ("scan", *cluster, "-t", topic, "-t", keyless, "-t", healthy)
+    told = " ".join(run(*scan_all, "--sample", 300, exits=3).stdout.split())
+    assert f"no known partitioner explains {topic}," in told
+    assert all(advice in told for advice in ("run split-keys", "raise --sample", "--exclude NAME"))
+
+    status = 1 if repeated_keys else 0
+    run("split-keys", *cluster, "-t", topic, exits=status)
+    run(*scan_all, "--sample", len(keys), exits=status)
+    run(*scan_all, "--sample", 300, "--exclude", topic)
+
+
+def test_the_same_ids_under_two_schemas_do_not_pass_after_a_full_read(shop, new_topic):
+    topic, healthy = new_topic(6).name, new_topic(6).name
+    shop.send(healthy, KEYS)
+    ids = range(100, 400)
+    shop.send(topic, [b"\0\0\0\0%c\x06%d" % (schema, n) for n in ids for schema in (7, 8)])
+    cluster = ("-b", shop.servers, "--timeout", 60)
+    both = ("scan", *cluster, "-t", topic, "-t", healthy)
+    told = " ".join(run(*both, exits=3).stdout.split())
+    assert f"the same ids have two schemas in {topic}" in told
+    assert all(advice in told for advice in ("with verify", "--exclude NAME"))
+
+    run("verify", *cluster, "-t", topic)
+    run(*both, "--exclude", topic)
 
 
 def test_one_topic_that_was_not_read_is_named_and_can_be_excluded(shop, new_topic):

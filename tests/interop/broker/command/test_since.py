@@ -1,4 +1,7 @@
-"""In a live topic, `--since` chooses where reading starts, and all records from there on count."""
+"""In a live topic, `--since` chooses where a check starts, and all records from there on count.
+
+The commands that describe the load use only the records of the period.
+"""
 
 import time
 
@@ -44,6 +47,14 @@ def test_a_wrong_producer_whose_timestamps_lag_fails(shop, lagging, command):
 @pytest.mark.parametrize("other", [("--until", "0s"), ("-o", -1000)])
 def test_with_an_end_or_another_start_the_timestamps_decide(shop, lagging, other):
     assert answer("verify", *last_hour(shop, lagging), *other)["records"] == len(KEYS)
+
+
+@pytest.mark.parametrize("start", [("--since", "1h"), ("-o", "s@1h"), ("-o", "-1h")])
+def test_spread_plan_and_place_use_only_the_records_of_the_period(shop, lagging, start):
+    period = ("-b", shop.servers, "-t", lagging, "--timeout", 60, *start)
+    assert answer("spread", *period)["records"] == len(KEYS)
+    assert answer("plan", "--to", 12, *period)["records"] == len(KEYS)
+    assert len(run("place", *period).stdout.splitlines()) == len(KEYS)
 
 
 def test_a_repaired_topic_passes_with_a_right_producer_whose_timestamps_lag(shop, new_topic):

@@ -69,6 +69,8 @@ const MAX_SAMPLE_BYTES: usize = 64 << 20;
 pub struct ChooseKeyOptions {
     /// The partition count. The default is [`defaults::CHOOSE_KEY_PARTITIONS`].
     pub partitions: Option<PartitionCount>,
+    /// The partitioner whose load is rated. The default is [`defaults::PARTITIONER`].
+    pub partitioner: Option<Resolved>,
     /// The keys to compare, each as a list of field names. If this is empty, the analysis picks the
     /// keys from the fields of the events.
     pub keys: Vec<Vec<String>>,
@@ -87,9 +89,18 @@ impl ChooseKeyOptions {
     ///
     /// # Errors
     ///
-    /// Fails if the partition count exceeds [`MAX_PARTITIONS`](Self::MAX_PARTITIONS).
+    /// Fails if the partition count exceeds [`MAX_PARTITIONS`](Self::MAX_PARTITIONS), or if the
+    /// partitioner ignores keys.
     pub fn start(self) -> Result<ChooseKeyAnalysis, Error> {
-        let partitioner = defaults::partitioner_or_default(None)?;
+        let partitioner = defaults::partitioner_or_default(self.partitioner)?;
+        if partitioner.partitioner.rule().is_none() {
+            return Err(Error::new(format_args!(
+                "{} does not hash keys, so no key is good with it: name the partitioner that your \
+                 producer will use for them, such as java",
+                partitioner.partitioner.name()
+            )));
+        }
+
         let partition_count = match self.partitions {
             Some(partition_count) => partition_count,
             None => PartitionCount::try_from(i64::from(defaults::CHOOSE_KEY_PARTITIONS))
@@ -166,16 +177,42 @@ impl Analysis for ChooseKeyAnalysis {
     }
 
     fn finish(mut self) -> Result<KeyChoice, Error> {
-        let counters = match self.counters.take() {
-            Some(counters) if self.options.keys.is_empty() => return Ok(self.select_best(counters)),
-            Some(counters) => counters,
-            None => self.pick_candidates()?,
+        let choice = match self.counters.take() {
+            Some(counters) if self.options.keys.is_empty() => self.select_best(counters),
+            Some(counters) => self.build_result(&counters, &self.options.key_display),
+            None => {
+                let counters = self.pick_candidates()?;
+                self.build_result(&counters, &self.options.key_display)
+            }
         };
-        Ok(self.build_result(&counters, &self.options.key_display))
+        self.check_float_ids(&choice)?;
+        Ok(choice)
     }
 }
 
 impl ChooseKeyAnalysis {
+    /// Fails if a key that the user named, or else the recommended one, has ids such as `5000.0`.
+    /// Its load would not be that of the real ids. Any other candidate only gets a warning, because
+    /// its field may be a quantity.
+    fn check_float_ids(&self, choice: &KeyChoice) -> Result<(), Error> {
+        let is_named = !self.options.keys.is_empty();
+        let is_decisive = |rank: usize, key: &PossibleKey| {
+            is_named || (rank == 0 && key.verdict != KeyVerdict::Poor)
+        };
+        for (rank, key) in choice.keys.iter().enumerate() {
+            if is_decisive(rank, key) && key.has_long_float_ids {
+                let message = format_args!(
+                    "{} has ids such as 5000.0, and the .0 would be hashed as part of the key. \
+                     Remove it, or name other candidate keys. If the producer really sends it, \
+                     check that key with spread",
+                    key.joined_fields()
+                );
+                return Err(Error::in_source(&self.source_name, message));
+            }
+        }
+        Ok(())
+    }
+
     /// Buffers `events`, and picks the candidates once the sample is complete.
     fn add_to_sample(&mut self, events: EventTable) -> Result<(), Error> {
         self.sample_bytes += events.estimated_bytes();
@@ -355,6 +392,7 @@ impl ChooseKeyAnalysis {
         let mut choice = KeyChoice {
             schema: SCHEMA_VERSION,
             partitions: self.partition_count.get(),
+            partitioner: self.partitioner.partitioner.name(),
             records: 0,
             entity: counters.entity.map(|entity| self.display_name(entity.column)),
             entity_assumed: counters.entity.is_some_and(|entity| entity.is_inferred),
@@ -400,6 +438,9 @@ impl ChooseKeyAnalysis {
         // pair that includes a timestamp counts as a time.
         let time_pattern = fields.clone().filter_map(|(_, shapes)| shapes.time_pattern()).min();
         let has_float_ids = fields.clone().any(|(name, shapes)| shapes.has_float_ids(name));
+        let has_long_float_ids = fields
+            .clone()
+            .any(|(name, shapes)| shapes.has_float_ids(name) && shapes.has_long_zero_fraction);
         let amount_likelihood = fields.map(|(name, shapes)| shapes.amount_likelihood(name)).max();
 
         PossibleKey {
@@ -421,6 +462,7 @@ impl ChooseKeyAnalysis {
             split_entities: split_fraction,
             amount_likelihood: amount_likelihood.unwrap_or_default(),
             has_float_ids,
+            has_long_float_ids,
             columns: columns.to_vec(),
         }
     }

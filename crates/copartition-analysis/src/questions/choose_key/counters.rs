@@ -57,7 +57,7 @@ impl CandidateCounters {
 
         let mut candidates = Vec::new();
         for columns in candidate_columns {
-            // Records without a key are counted on no partition, so that they do not affect skew.
+            // Unassigned records are counted on no partition, so that they do not affect skew.
             // Nothing is then chosen at random, so the seed (`0`) has no effect.
             let load =
                 SpreadCounter::new(partitioner, partition_count, SimulatedAssigner::Apart, 0)?

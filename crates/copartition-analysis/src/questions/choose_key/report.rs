@@ -100,8 +100,8 @@ impl KeyChoice {
 
         let key = best.joined_fields();
         let partitions = match self.partitions {
-            1 => "1 partition".into(),
-            count => format!("{count} partitions"),
+            1 => format!("1 partition with {}", self.partitioner),
+            count => format!("{count} partitions with {}", self.partitioner),
         };
         match best.verdict {
             KeyVerdict::Good if best.is_current_key() => {
@@ -168,9 +168,8 @@ impl KeyChoice {
     /// Explains the columns of the measurement table.
     fn add_column_legend(&self, report: &mut Report) {
         let skew = format!(
-            "records on the fullest of {} partitions, divided by the average (with Java's \
-             partitioner)",
-            self.partitions
+            "records on the fullest of {} partitions, divided by the average (with {})",
+            self.partitions, self.partitioner
         );
         report.add_heading("Columns");
         report.add_facts([

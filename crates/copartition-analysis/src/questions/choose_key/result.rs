@@ -15,6 +15,8 @@ pub struct KeyChoice {
     pub schema: u32,
     /// The topic's partition count.
     pub partitions: u32,
+    /// The partitioner whose load was rated.
+    pub partitioner: &'static str,
     /// The total number of records.
     pub records: u64,
     /// The field that identifies what must stay in order, such as a customer. Null if none was
@@ -85,6 +87,9 @@ pub struct PossibleKey {
     /// Whether one of the fields holds ids that are written as floats, such as `5000.0`.
     #[serde(skip)]
     pub(super) has_float_ids: bool,
+    /// Whether some of those ids are too long to be versions.
+    #[serde(skip)]
+    pub(super) has_long_float_ids: bool,
     /// The column indexes of the fields in the table of events.
     #[serde(skip)]
     pub(super) columns: Vec<usize>,

@@ -7,7 +7,7 @@
 
 use serde::Serialize;
 
-use crate::arguments::{parse_unsigned, zero_fraction_separator};
+use crate::arguments::{MAX_VERSION_BYTES, parse_unsigned, zero_fraction_separator};
 use crate::questions::spread::{TimestampDetector, parse_unix_seconds};
 use crate::records::Batch;
 
@@ -74,6 +74,8 @@ pub(super) struct ValueShapes {
     non_integers: u64,
     /// The number of integers that are written as floats, such as `5000.0`.
     zero_fractions: u64,
+    /// Whether one of those integers is too long to be a version.
+    pub(super) has_long_zero_fraction: bool,
     timestamps: u64,
     time_uuids: u64,
     ulids: u64,
@@ -110,7 +112,11 @@ impl ValueShapes {
         let number = std::str::from_utf8(value).ok().and_then(|text| text.parse::<f64>().ok());
         self.numbers += u64::from(number.is_some());
         self.non_integers += u64::from(number.is_some_and(|number| number.fract() != 0.0));
-        self.zero_fractions += u64::from(zero_fraction_separator(value.trim_ascii()).is_some());
+        let trimmed = value.trim_ascii();
+        if zero_fraction_separator(trimmed).is_some() {
+            self.zero_fractions += 1;
+            self.has_long_zero_fraction |= trimmed.len() > MAX_VERSION_BYTES;
+        }
 
         // `None` is less than any `Some`, so an integer after any other value is an increase.
         let integer = parse_unsigned(value);

@@ -6,9 +6,10 @@
 //!
 //! Without records, `expected_share.rs` computes the fraction of all possible keys that moves. With
 //! records, `move_counter.rs` also counts the actual keys. `to_plan.rs` combines both in a
-//! [`Plan`].
+//! [`Plan`]. `count_comparison.rs` has the totals of several plans side by side.
 
 mod checklist;
+mod count_comparison;
 mod expected_share;
 mod move_counter;
 mod partition_load;
@@ -21,6 +22,7 @@ mod to_plan;
 use copartition::{PartitionCount, Resolved};
 
 pub use self::checklist::Checklist;
+pub use self::count_comparison::CountComparison;
 pub(crate) use self::expected_share::expected_moved_share;
 use self::move_counter::InferredSides;
 pub use self::move_counter::MoveCounter;
@@ -32,7 +34,7 @@ use crate::analysis::Analysis;
 use crate::defaults;
 use crate::error::Error;
 use crate::key::KeyDisplay;
-use crate::limits::DEFAULT_KEY_MEMORY;
+use crate::limits::{DEFAULT_KEY_MEMORY, MAX_COMPARED_COUNTS};
 use crate::records::RecordSource;
 
 /// The options of `plan`, which predicts the keys that a new partition count or partitioner moves.
@@ -72,6 +74,7 @@ impl PlanOptions {
         };
         let key_memory = self.key_memory.unwrap_or(DEFAULT_KEY_MEMORY);
         let mut counter = MoveCounter::with_memory_limit([from, to], key_memory);
+        counter.is_new_partitioner_named = self.to_partitioner.is_some();
         if self.partitioner.is_none() {
             counter.inferred_sides = Some(if self.to_partitioner.is_none() {
                 InferredSides::Both
@@ -80,6 +83,29 @@ impl PlanOptions {
             });
         }
         Ok(PlanAnalysis { options: self, counter })
+    }
+
+    /// Starts an analysis that compares several new partition counts, which take the place of
+    /// `to_partitions`. Read the records, if any, and then call [`PlanAnalysis::finish_comparison`].
+    ///
+    /// # Errors
+    ///
+    /// Fails unless there are 1 to [`MAX_COMPARED_COUNTS`] new counts.
+    pub fn start_comparison(
+        self,
+        partitions: PartitionCount,
+        new_counts: &[PartitionCount],
+    ) -> Result<PlanAnalysis, Error> {
+        if !(1..=MAX_COMPARED_COUNTS).contains(&new_counts.len()) {
+            return Err(Error::new(format_args!(
+                "plan compares 1 to {MAX_COMPARED_COUNTS} partition counts in one run, got {}",
+                new_counts.len()
+            )));
+        }
+        let options = Self { to_partitions: new_counts.first().copied(), ..self };
+        let mut analysis = options.start(partitions)?;
+        analysis.counter.new_counts = new_counts.into();
+        Ok(analysis)
     }
 
     /// Returns a plan with the fraction of all possible keys that moves, without reading records.
@@ -101,6 +127,33 @@ pub struct PlanAnalysis {
     counter: MoveCounter,
 }
 
+impl PlanAnalysis {
+    /// Returns the result for each count of [`PlanOptions::start_comparison`].
+    ///
+    /// # Errors
+    ///
+    /// Fails in the same cases as [`finish`](Analysis::finish).
+    pub fn finish_comparison(mut self) -> Result<CountComparison, Error> {
+        self.settle_current_partitioner()?;
+        let mut rows = Vec::new();
+        for partition_count in self.counter.new_counts.clone() {
+            self.counter.to.partition_count = partition_count;
+            rows.push(self.counter.to_totals());
+        }
+        Ok(CountComparison { rows })
+    }
+
+    /// Infers the partitioner before the change unless the user named it, and checks that the
+    /// records support it.
+    fn settle_current_partitioner(&mut self) -> Result<(), Error> {
+        if let Some(sides) = self.counter.inferred_sides {
+            self.counter.infer_current_partitioner(sides == InferredSides::Both);
+        }
+        self.counter.check_doubtful_lines()?;
+        self.counter.check_keys_are_hashed_input()
+    }
+}
+
 impl Analysis for PlanAnalysis {
     type Output = Plan;
 
@@ -109,11 +162,7 @@ impl Analysis for PlanAnalysis {
     }
 
     fn finish(mut self) -> Result<Plan, Error> {
-        if let Some(sides) = self.counter.inferred_sides {
-            self.counter.infer_current_partitioner(sides == InferredSides::Both);
-        }
-        self.counter.check_doubtful_lines()?;
-        self.counter.check_keys_are_hashed_input()?;
+        self.settle_current_partitioner()?;
         Ok(self.counter.to_plan(&self.options.key_display))
     }
 }

@@ -12,15 +12,13 @@ use hashbrown::HashMap;
 
 use super::partitioning::Partitioning;
 use super::record_totals::RecordTotals;
-use super::result::{Flow, MovedKey, PartitionerOrigin};
+use super::result::{Flow, PartitionerOrigin};
 use crate::clients::clients_using;
 use crate::error::{Error, ErrorKind};
 use crate::inference::{
     Inference, Part, Verdict, infer, new_checked_topic, partitioner_name_for_rule,
 };
-use crate::key::{
-    HashedForm, HashedInputEvidence, KeyDisplay, ShownKey, assigned_partition, place_record,
-};
+use crate::key::{HashedForm, HashedInputEvidence, assigned_partition, place_record};
 use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::questions::doubtful_lines::check_named_rules;
@@ -59,6 +57,10 @@ const INFERENCE_KEY_MEMORY: usize = 16 << 20;
 pub struct MoveCounter {
     pub(super) from: Partitioning,
     pub(super) to: Partitioning,
+    /// The partition counts that `to` may have in the result. There are several in a comparison.
+    pub(super) new_counts: Vec<PartitionCount>,
+    /// Whether the user named the partitioner of `to`, so that it does not depend on the records.
+    pub(super) is_new_partitioner_named: bool,
     pub(super) keys: KeyTable<KeyRecords>,
     /// Whether any input was read, even if it had no keys.
     pub(super) has_input: bool,
@@ -99,8 +101,9 @@ pub(super) enum InferredSides {
 struct Overflow {
     /// The records with a known partition.
     observed: ObservedTopic,
-    /// The totals for the partitioners that the first records suggested.
-    totals: RecordTotals,
+    /// The totals for the partitioners that the first records suggested, one for each new partition
+    /// count.
+    totals: Vec<RecordTotals>,
 }
 
 /// The record counts of one key.
@@ -152,11 +155,11 @@ impl KeyRecords {
 }
 
 /// Some records of one key, and where they go before and after the change.
-struct KeyRoute<'a> {
-    key: &'a [u8],
-    from: Placement,
-    to: Placement,
-    records: u64,
+pub(super) struct KeyRoute<'a> {
+    pub(super) key: &'a [u8],
+    pub(super) from: Placement,
+    pub(super) to: Placement,
+    pub(super) records: u64,
 }
 
 impl MoveCounter {
@@ -171,6 +174,8 @@ impl MoveCounter {
         Self {
             from,
             to,
+            new_counts: vec![to.partition_count],
+            is_new_partitioner_named: false,
             // The number of keys is limited only by their memory.
             keys: KeyTable::new(usize::MAX, key_memory),
             has_input: false,
@@ -269,7 +274,9 @@ impl MoveCounter {
         };
 
         if let Some(overflow) = &mut self.overflow {
-            overflow.totals.add(key, partition, records);
+            for totals in &mut overflow.totals {
+                totals.add(key, partition, records);
+            }
             if let Some(partition) = partition {
                 overflow.observed.add_key(Some(key), partition, records, RecordMetadata::default());
             }
@@ -299,7 +306,16 @@ impl MoveCounter {
             provisional.apply_inference(&infer(&observed), sides == InferredSides::Both);
         }
 
-        let mut totals = provisional.new_totals();
+        let mut totals = Vec::new();
+        for &partition_count in &self.new_counts {
+            provisional.to.partition_count = partition_count;
+            totals.push(self.add_kept_records(provisional.new_totals()));
+        }
+        self.overflow = Some(Box::new(Overflow { observed, totals }));
+    }
+
+    /// Adds the records of the keys that are in memory to `totals`, with their partitions.
+    fn add_kept_records(&self, mut totals: RecordTotals) -> RecordTotals {
         for (key, KeyRecords { total, by_partition }) in self.keys.iter() {
             for (&partition, &records) in by_partition {
                 totals.add(key, Some(partition), records);
@@ -309,7 +325,7 @@ impl MoveCounter {
                 totals.add(key, None, without_partition);
             }
         }
-        self.overflow = Some(Box::new(Overflow { observed, totals }));
+        totals
     }
 
     fn new_totals(&self) -> RecordTotals {
@@ -330,8 +346,8 @@ impl MoveCounter {
     pub(super) fn overflow_totals(&self) -> Option<(RecordTotals, bool)> {
         let overflow = self.overflow.as_ref()?;
         let mut totals = self.new_totals();
-        if totals.has_same_change(&overflow.totals) {
-            return Some((overflow.totals.clone(), false));
+        if let Some(exact) = overflow.totals.iter().find(|other| totals.has_same_change(other)) {
+            return Some((exact.clone(), false));
         }
 
         for (key, occurrence) in overflow.observed.representatives_with_empty_key() {
@@ -538,11 +554,11 @@ impl MoveCounter {
         misplaced
     }
 
-    /// Returns the keys whose partition changes, in ascending order of their bytes.
+    /// Returns one route for each key whose partition changes.
     ///
-    /// A key that moves from two partitions is listed once, with the old partitioner's partition
-    /// and the records of both.
-    pub(super) fn find_moved_keys(&self, key_display: &KeyDisplay) -> Vec<MovedKey> {
+    /// A key that moves from two partitions has the old partitioner's partition, and the records of
+    /// both.
+    pub(super) fn find_moves(&self) -> Vec<KeyRoute<'_>> {
         let mut moves: Vec<_> = self.routes().filter(|route| route.from != route.to).collect();
         moves.dedup_by(|second, first| {
             let is_same_key = second.key == first.key;
@@ -551,16 +567,7 @@ impl MoveCounter {
             }
             is_same_key
         });
-        moves.sort_unstable_by_key(|route| route.key);
         moves
-            .into_iter()
-            .map(|route| MovedKey {
-                key: ShownKey::new(Some(route.key), key_display),
-                from: assigned_partition(route.from),
-                to: assigned_partition(route.to),
-                records: route.records,
-            })
-            .collect()
     }
 
     /// Returns the number of keys and records for each pair of an old and a new partition, sorted

@@ -47,6 +47,7 @@ impl RecordTotals {
         };
         is_same(self.from, other.from)
             && is_same(self.to, other.to)
+            && self.to.partition_count == other.to.partition_count
             && self.hashed_form == other.hashed_form
     }
 

@@ -30,7 +30,7 @@ const MAX_DRAWN_FLOWS: usize = 400;
 const MAX_LISTED_FLOWS: usize = 40;
 
 /// A line of the report: its label and its text.
-type Fact = (&'static str, String);
+pub(super) type Fact = (&'static str, String);
 
 impl AnalysisResult for Plan {
     fn set_context(&mut self, context: &InputContext) {
@@ -40,11 +40,7 @@ impl AnalysisResult for Plan {
     }
 
     fn status(&self) -> Status {
-        // Moving keys is the expected outcome of a change, so it never fails the check.
-        match &self.totals.counted {
-            Some(counts) if counts.keys == 0 || counts.is_mostly_unexplained => Status::Unknown,
-            _ => Status::Passed,
-        }
+        self.totals.status()
     }
 
     fn to_report(&self, name: &str, max_rows: usize) -> Report {
@@ -58,7 +54,9 @@ impl AnalysisResult for Plan {
         let severity = Severity::from_status(self.status(), has_notice);
 
         let mut report = Report::new(title, sentence.clone(), severity).with_subject(name);
-        let facts = |suffix| self.summary_facts().into_iter().chain(self.caution_fact(suffix));
+        let facts = |suffix| {
+            self.totals.summary_facts().into_iter().chain(self.totals.caution_fact(suffix))
+        };
         report.add_abridged(
             |short| short.add_facts(facts(". Add --details to see the steps")),
             |full| full.add_facts(facts("")),
@@ -98,24 +96,31 @@ impl AnalysisResult for Plan {
     }
 }
 
-impl Plan {
+impl PlanTotals {
+    /// Returns "cannot tell" if the moved keys could not be counted. Moving keys is the expected
+    /// outcome of a change, so it never fails the check.
+    pub(super) fn status(&self) -> Status {
+        match &self.counted {
+            Some(counts) if counts.keys == 0 || counts.is_mostly_unexplained => Status::Unknown,
+            _ => Status::Passed,
+        }
+    }
+
     /// Returns the facts below the headline that help to decide on the change.
     fn summary_facts(&self) -> Vec<Fact> {
-        let PlanTotals { empty_key, null_key, .. } = &self.totals;
-        if let Some(formula) = &self.totals.custom_formula {
-            let reason = format!(
-                "a custom partitioner wrote the records: {formula}. To see which keys move, run \
-                 that code with the old and the new settings"
-            );
-            return vec![("why", reason)];
+        let Self { empty_key, null_key, .. } = self;
+        let load = self.load_fact();
+        let has_load = load.is_some();
+        let mut facts: Vec<Fact> = load.into_iter().chain(self.input_facts()).collect();
+        if self.custom_formula.is_some() {
+            return facts;
         }
 
-        let mut facts = Vec::new();
-        facts.extend(self.load_fact());
-        facts.extend(self.inferred_partitioner_fact());
-        facts.extend(self.misplaced_records_fact());
         facts.extend(self.multiple_fact());
-        facts.extend(self.better_counts_fact());
+        // A count that moves fewer keys can have a much worse load.
+        if !has_load {
+            facts.extend(self.better_counts_fact());
+        }
         for (label, policies) in [("empty key", empty_key), ("null key", null_key)] {
             if policies.has_notable_change() {
                 facts.push((label, policies.describe()));
@@ -124,12 +129,23 @@ impl Plan {
         facts
     }
 
+    /// Returns the facts about the partitioners that wrote the records.
+    pub(super) fn input_facts(&self) -> Vec<Fact> {
+        if let Some(formula) = &self.custom_formula {
+            let reason = format!(
+                "a custom partitioner wrote the records: {formula}. To see which keys move, run \
+                 that code with the old and the new settings"
+            );
+            return vec![("why", reason)];
+        }
+        self.inferred_partitioner_fact().into_iter().chain(self.misplaced_records_fact()).collect()
+    }
+
     /// Says how much of the load the fullest partition gets before and after the change.
     fn load_fact(&self) -> Option<Fact> {
-        let PlanTotals { counted, null_key, partitioner_origin, .. } = &self.totals;
-        let counts = counted.as_ref()?;
+        let counts = self.counted.as_ref()?;
         let shares = [counts.fullest_share_before, counts.fullest_share_after];
-        let mut text = match shares.map(|share| share.map(format_percent)) {
+        let text = match shares.map(|share| share.map(format_percent)) {
             [Some(before), Some(after)] => {
                 format!("{before} of the records before the change, and {after} after it")
             }
@@ -137,22 +153,30 @@ impl Plan {
             [None, Some(after)] => format!("{after} of the records after the change"),
             [None, None] => return None,
         };
-        let is_mixture = *partitioner_origin == PartitionerOrigin::InferredFromMixture;
+        let remarks = self.load_remarks().into_iter().map(|remark| format!(". {remark}"));
+        Some(("load", format!("the fullest partition gets {text}{}", remarks.collect::<String>())))
+    }
+
+    /// Says in which ways the computed load can differ from that of the records.
+    pub(super) fn load_remarks(&self) -> Vec<&'static str> {
+        let Self { counted: Some(counts), null_key, .. } = self else { return Vec::new() };
+        let mut remarks = Vec::new();
+        let is_mixture = self.partitioner_origin == PartitionerOrigin::InferredFromMixture;
         if counts.misplaced_records > 0 || is_mixture {
-            text += ". This is computed from the keys, not from where the records are";
+            remarks.push("This is computed from the keys, not from where the records are");
         }
         let are_null_keys_placed =
             null_key.from.partition.is_some() && null_key.to.partition.is_some();
         if counts.null_key_records > 0 && !are_null_keys_placed {
-            text += ". Unassigned records without a key are not counted";
+            remarks.push("Unassigned records without a key are not counted");
         }
-        Some(("load", format!("the fullest partition gets {text}")))
+        remarks
     }
 
     /// Names the partitioner that the plan starts from, if the user would not expect it.
     fn inferred_partitioner_fact(&self) -> Option<Fact> {
-        let name = self.totals.from.partitioner;
-        let text = match self.totals.partitioner_origin {
+        let name = self.from.partitioner;
+        let text = match self.partitioner_origin {
             PartitionerOrigin::Inferred if name != defaults::PARTITIONER => {
                 format!("{name}, detected in these records (override it with -P)")
             }
@@ -169,7 +193,7 @@ impl Plan {
     fn misplaced_records_fact(&self) -> Option<Fact> {
         const REASON: &str = "another partitioner or partition count wrote them";
 
-        let PlanTotals { from, counted, partitioner_origin, .. } = &self.totals;
+        let Self { from, counted, partitioner_origin, .. } = self;
         let counts = counted.as_ref().filter(|counts| counts.misplaced_records > 0)?;
 
         // In the first two cases, the headline already gives the number of misplaced records.
@@ -190,8 +214,8 @@ impl Plan {
 
     /// Describes how keys move if the new partition count is a multiple of the old one.
     fn multiple_fact(&self) -> Option<Fact> {
-        let old_count = self.totals.multiple_of?;
-        let new_count = self.totals.to.partitions;
+        let old_count = self.multiple_of?;
+        let new_count = self.to.partitions;
         let distance = if new_count / old_count == 2 {
             old_count.to_string()
         } else {
@@ -206,7 +230,7 @@ impl Plan {
 
     /// Lists the partition counts that would move fewer keys, if there are any.
     fn better_counts_fact(&self) -> Option<Fact> {
-        let suggestions = &self.totals.counts_that_move_less;
+        let suggestions = &self.counts_that_move_less;
         if suggestions.is_empty() {
             return None;
         }
@@ -222,8 +246,8 @@ impl Plan {
     }
 
     /// Returns the warning that a reader who skips the checklists must still see.
-    fn caution_fact(&self, suffix: &str) -> Option<Fact> {
-        let PlanTotals { from, to, checklists, .. } = &self.totals;
+    pub(super) fn caution_fact(&self, suffix: &str) -> Option<Fact> {
+        let Self { from, to, checklists, .. } = self;
         if checklists.is_empty() {
             return None;
         }
@@ -238,7 +262,9 @@ impl Plan {
         };
         Some(("warning", format!("{risk}{suffix}")))
     }
+}
 
+impl Plan {
     /// Suggests the command that answers what this plan leaves open.
     fn add_next_step(&self, report: &mut Report) {
         let PlanTotals { counted, expected_share, custom_formula, .. } = &self.totals;

@@ -57,7 +57,8 @@ pub struct PlanTotals {
     /// Where a record with a null key goes, before and after the change.
     pub null_key: Policies,
     /// Partition counts near the new count that would move fewer keys, with the smallest share
-    /// first. All of them are greater than the old count.
+    /// first. All of them are greater than the old count. It is empty if the partitioner does not
+    /// explain the records.
     pub counts_that_move_less: Vec<CountShare>,
     /// The steps for making the change, for each kind of topic. Empty if no key is expected to
     /// move.
@@ -128,7 +129,8 @@ pub struct PlanCounts {
     /// if records_estimated is true, and for more partitions than `spread` counts.
     pub fullest_share_before: Option<f64>,
     /// The fullest partition's share of the records with the new partitioner and partition count.
-    /// It is null in the same cases as fullest_share_before.
+    /// It is null in the same cases as fullest_share_before, but a new partitioner that you name
+    /// need not explain the records.
     pub fullest_share_after: Option<f64>,
     /// The number of records that have a key.
     #[serde(skip)]

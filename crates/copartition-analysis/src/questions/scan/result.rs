@@ -158,14 +158,19 @@ impl ScannedTopic {
         !self.is_fully_read && self.state != ScanState::Unread
     }
 
-    /// Returns whether the topic's sample shows producers that disagree, but no key that both wrote.
-    /// Most keys may still be split: if one producer writes each key much later than the other, the
-    /// sample has only one record of each key.
-    pub(super) fn needs_full_read(&self) -> bool {
-        let shows_disagreement = |finding: &TopicFinding| {
-            matches!(finding.kind, FindingKind::SeparatePartitioners | FindingKind::PinnedKeys)
+    /// Returns why the topic keeps a scan from passing, although it was read and shows no fault.
+    pub(super) fn doubt(&self) -> Option<TopicDoubt> {
+        let doubt_from = |finding: &TopicFinding| match finding.kind {
+            FindingKind::SeparatePartitioners | FindingKind::PinnedKeys if self.is_sample() => {
+                Some(TopicDoubt::ProducersDisagree)
+            }
+            FindingKind::UnknownPartitioner | FindingKind::KeyNotHashed if self.is_sample() => {
+                Some(TopicDoubt::UnknownPartitioner)
+            }
+            FindingKind::AmbiguousSchemas => Some(TopicDoubt::AmbiguousSchemas),
+            _ => None,
         };
-        self.is_sample() && self.findings.iter().any(shows_disagreement)
+        self.findings.iter().find_map(doubt_from)
     }
 
     /// Returns the fraction of the topic's entities that the worst finding affects.
@@ -194,6 +199,20 @@ impl ScannedTopic {
         let by_share = other.affected_share().total_cmp(&self.affected_share());
         rank(self).cmp(&rank(other)).then(by_share).then_with(|| self.topic.cmp(&other.topic))
     }
+}
+
+/// Why a topic may have a fault that `scan` cannot see.
+///
+/// A sample often has only one record of each key, for example if a refund follows its order much
+/// later. It then shows that no key is split only if one partitioner explains all its records.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum TopicDoubt {
+    /// A sample shows producers with different partitioners, but no key that both wrote.
+    ProducersDisagree,
+    /// No known partitioner explains a sample, and too few of its keys repeat.
+    UnknownPartitioner,
+    /// The same ids have two schemas, which may be two versions or two types of keys.
+    AmbiguousSchemas,
 }
 
 /// Whether a fault is still going on. The most urgent variant sorts first.

@@ -54,7 +54,8 @@ use crate::records::RecordSource;
 #[derive(Clone, Debug, Default)]
 pub struct SpreadOptions {
     /// The partitioner for records whose partition is not in the input;
-    /// [`defaults::PARTITIONER`] by default.
+    /// [`defaults::PARTITIONER`] by default. If it is set, a record that is on another partition
+    /// than it chooses is an error.
     pub partitioner: Option<Resolved>,
     /// How to count unassigned records. By default they are counted on no partition.
     pub unassigned: Option<SimulatedAssigner>,

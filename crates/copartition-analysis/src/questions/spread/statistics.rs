@@ -103,8 +103,8 @@ fn describe_key_weight(weight: &KeyWeight) -> String {
         return concentration;
     }
     format!(
-        "{concentration}; keys with more records than the average partition: {}. More partitions \
-         do not help (with more than {} partitions the load is never even)",
+        "{concentration}; keys with more records than the average partition: {}. With more than {} \
+         partitions, the load is never even",
         weight.keys_above_mean_load, weight.most_even_partitions
     )
 }
