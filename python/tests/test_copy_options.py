@@ -30,6 +30,15 @@ def test_usage_error_names_unknown_flags_without_their_values(
     assert "unrecognized arguments: --password -x ...\n" in error
 
 
+@pytest.mark.parametrize("flag", ["--partitions 24", "--partitions=24", "-n 24"])
+def test_usage_error_says_where_the_partition_count_comes_from(
+    flag: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    error = run(f"b old new {flag}", 2, capsys)
+    assert "create NEW with the partition count that you want" in error
+    assert "passwords" not in error
+
+
 @pytest.mark.parametrize("name", ["redpanda-connect", "confluent-kafka-javascript", "kafka-ts@1.3"])
 def test_a_refused_name_says_how_to_continue_a_copy(
     name: str, capsys: pytest.CaptureFixture[str]

@@ -60,6 +60,7 @@ mod settings;
 mod split_keys;
 mod spread;
 mod stderr;
+mod tips;
 mod tombstones;
 mod unused_flags;
 mod verify;

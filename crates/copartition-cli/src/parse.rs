@@ -1,14 +1,14 @@
 //! Parses the command line with clap, and improves what clap does with an invalid one.
 //!
-//! A bare topic name is accepted in place of `-t NAME`. Usage errors get tips that suit this CLI,
-//! and hide the credentials in a URL and the value of a `NAME=VALUE` argument.
+//! A bare topic name is accepted in place of `-t NAME`. Usage errors get the tips of `tips`, and
+//! hide the credentials in a URL and the value of a `NAME=VALUE` argument.
 
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
 
-use clap::builder::{Resettable, StyledStr};
-use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::builder::Resettable;
+use clap::error::{ContextKind, ContextValue};
 use clap::{ArgMatches, Args, Command, CommandFactory, FromArgMatches};
 use copartition_analysis::escape_invisible;
 
@@ -18,12 +18,7 @@ use crate::help;
 use crate::input::{InputArgs, LIVE_TOPIC_IDS, PROPERTY_IDS, has_default_broker};
 use crate::secret::redact_clap_error;
 use crate::stderr::print_note;
-
-/// Required flags, each with the tip that is printed when the flag is missing.
-const MISSING_FLAG_TIPS: [(&str, &str); 2] = [
-    ("--partitions", "`kafka-topics.sh --describe` prints a topic's partition count"),
-    ("--to", "use --to for the new partition count, or --to-partitioner for the new partitioner"),
-];
+use crate::tips::improve_tips;
 
 /// Parses `argv`, which starts with the program's name.
 ///
@@ -120,71 +115,4 @@ pub(crate) fn print_help_or_usage_error(mut error: clap::Error, argv: &[OsString
         let _ = error.print();
     }
     ExitCode::from(u8::try_from(error.exit_code()).unwrap_or(EXIT_ERROR))
-}
-
-/// Adds, replaces or removes the tips in a usage error.
-fn improve_tips(error: &mut clap::Error, argv: &[OsString]) {
-    // The libraries call this function `partition`, for which clap would suggest `partitioners`.
-    if let Some(ContextValue::String(command)) = error.get(ContextKind::InvalidSubcommand)
-        && matches!(command.as_str(), "partition" | "partitions")
-    {
-        error.insert(ContextKind::SuggestedSubcommand, ContextValue::String("where".into()));
-    }
-
-    let tips = match error.get(ContextKind::InvalidArg).cloned() {
-        Some(ContextValue::Strings(missing)) => tips_for_missing_flags(&missing, argv),
-        Some(ContextValue::String(argument)) if error.kind() == ErrorKind::UnknownArgument => {
-            // clap suggests passing an unknown argument as a value. That helps with a key such as
-            // `-x`, but an unknown long flag is a typo.
-            if argument.starts_with("--") {
-                error.remove(ContextKind::Suggested);
-            }
-            if argument == "--sample"
-                && let Some(tip) = tip_for_sample(argv)
-            {
-                // clap suggests `--sample-keys`, which reads the whole topic.
-                error.remove(ContextKind::SuggestedArg);
-                vec![tip]
-            } else {
-                Vec::from_iter(tip_for_stray_number(&argument, argv))
-            }
-        }
-        _ => Vec::new(),
-    };
-    if !tips.is_empty() {
-        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips));
-    }
-}
-
-/// Returns the tips for missing flags, which clap lists in the form `--partitions <N>`.
-fn tips_for_missing_flags(missing: &[String], argv: &[OsString]) -> Vec<StyledStr> {
-    let is_missing = |flag: &str| missing.iter().any(|usage| usage.split(' ').next() == Some(flag));
-    let tips = MISSING_FLAG_TIPS.into_iter().filter(|(flag, _)| is_missing(flag));
-    let mut tips: Vec<StyledStr> = tips.map(|(_, tip)| tip.into()).collect();
-    if is_missing("--partitions") && argv.get(1).is_some_and(|command| command == "where") {
-        tips.push("`where` connects to no broker; `copartition find` searches a live topic".into());
-    }
-    tips
-}
-
-/// Says how a command that has `-o` reads less of a topic. Only `scan` has `--sample`.
-fn tip_for_sample(argv: &[OsString]) -> Option<StyledStr> {
-    let parser = Cli::command();
-    let command = parser.find_subcommand(argv.get(1)?)?;
-    if command.get_name() == "spread" {
-        return Some("to read only the newest records, use '--since 1h'".into());
-    }
-    let has_offset_flag = command.get_arguments().any(|arg| arg.get_id() == "offset");
-    has_offset_flag.then(|| "to read only the last N offsets of each partition, use '-o -N'".into())
-}
-
-/// Suggests `-n` for an unexpected integer, as in `where user-3 6`, if the command has that flag.
-fn tip_for_stray_number(argument: &str, argv: &[OsString]) -> Option<StyledStr> {
-    let parser = Cli::command();
-    let command = parser.find_subcommand(argv.get(1)?)?;
-    let has_count_flag = command.get_arguments().any(|arg| arg.get_short() == Some('n'));
-    if !has_count_flag || !argument.bytes().all(|byte| byte.is_ascii_digit()) {
-        return None;
-    }
-    Some(format!("for {argument} partitions, use '-n {argument}'").into())
 }

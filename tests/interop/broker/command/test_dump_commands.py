@@ -30,6 +30,17 @@ def test_kcat(broker, tmp_path):
     follow(broker, tmp_path / "dump", "kcat", [kcat_program()])
 
 
+def test_the_command_that_saves_events_for_choose_key(broker, tmp_path):
+    lab = Lab(broker.bootstrap_servers)
+    values = [b'{"customer":"c-%d","event":%d}' % (n % 300, n) for n in range(3000)]
+    topic = lab.topic(3, [Record(None, value, n % 3) for n, value in enumerate(values)])
+    command = run("choose-key", "-b", lab.bootstrap, exits=2).stderr.split("`")[1]
+    command = command.replace("HOST:PORT", lab.bootstrap).replace("TOPIC", topic)
+    command = command.replace("kcat", kcat_program(), 1)
+    subprocess.run(["sh", "-c", command], cwd=tmp_path, check=True)
+    assert answer("choose-key", tmp_path / "events.ndjson")["keys"][0]["fields"] == ["customer"]
+
+
 @pytest.mark.parametrize("class_path", versions_of("kafka-tools"))
 def test_the_console_consumer(broker, tmp_path, class_path):
     main = "org.apache.kafka.tools.consumer.ConsoleConsumer"

@@ -159,7 +159,9 @@ def _describe_unrecognized(unrecognized: list[str], arguments: list[str]) -> str
         shown.append(name if is_flag else "...")
 
     message = f"unrecognized arguments: {' '.join(shown)}"
-    if "..." in shown:
+    if "--partitions" in shown or "-n" in shown:
+        message += "\nThe copier creates no topic: create NEW with the partition count that you want."
+    elif "..." in shown:
         message += (
             "\nValues are hidden, because they may be passwords. Pass BOOTSTRAP OLD NEW, and"
             "\nwrite -X NAME=VALUE without spaces around =. Quote a value that has spaces."
