@@ -103,7 +103,7 @@ impl CommandLine<'_> {
                 }
                 // clap suggests passing the argument as a value, which helps with a key such as `-x`.
                 let takes_key = ["key", "texts", "name"].iter().any(|id| self.has_operand(id));
-                if argument.starts_with("--") || !takes_key {
+                if argument.starts_with("--") || is_flag_of_any_command(&argument) || !takes_key {
                     error.remove(ContextKind::Suggested);
                 }
                 Vec::from_iter(tip)
@@ -156,6 +156,11 @@ impl CommandLine<'_> {
             (_, "--key") if self.has_operand("key") => {
                 return Some(format!("the key is an argument: copartition {name} KEY"));
             }
+            (_, "--key") if self.has_flag("key_field") => {
+                "for the field that has the key, use '--key-field FIELD'"
+            }
+            ("choose-key", "--key-field") => "for a candidate key, use '--key FIELD'",
+            ("plan", "--to-partitions") => "for the new partition count, use '--to N'",
             ("plan", "--from") => "for the current partition count, use '-n N'",
             ("keys-for", "--key-format") => "keys-for makes only text keys",
             ("choose-key", "-b" | "--bootstrap-server" | "-t" | "--topic") => {
@@ -217,4 +222,11 @@ impl CommandLine<'_> {
 fn is_address(word: &str) -> bool {
     let port = word.rsplit_once(':').map(|(_, port)| port);
     !word.starts_with('-') && port.is_some_and(|port| port.parse::<u16>().is_ok())
+}
+
+/// Returns whether `word` is a short flag such as `-n`, which is then not meant as a key.
+fn is_flag_of_any_command(word: &str) -> bool {
+    let parser = Cli::command();
+    let mut flags = parser.get_subcommands().flat_map(Command::get_arguments);
+    flags.any(|flag| flag.get_short().is_some_and(|letter| word == format!("-{letter}")))
 }

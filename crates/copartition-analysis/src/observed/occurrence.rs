@@ -201,6 +201,7 @@ impl PackedPosition {
             value_bytes: None,
             tombstone: None,
             logged_key_doubt: None,
+            is_key_lost: false,
         }
     }
 }

@@ -71,7 +71,7 @@ pub struct Record<'a> {
     pub metadata: RecordMetadata,
 }
 
-/// The optional data of a record. Each field is `None` if the input does not have it.
+/// The optional data of a record. Each `Option` is `None` if the input does not have it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RecordMetadata {
     /// The record's offset in its partition.
@@ -87,6 +87,8 @@ pub struct RecordMetadata {
     pub label: Option<u32>,
     /// Why the key may include a message that follows it in a line of a log.
     pub logged_key_doubt: Option<LoggedKeyDoubt>,
+    /// Whether the dump has altered the key, so that its bytes do not explain the partition.
+    pub is_key_lost: bool,
 }
 
 /// Why a logged key may include a message, as in `key=user-7: timeout`.

@@ -496,6 +496,7 @@ pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mu
         tombstone: Some(message.value_bytes.is_none()),
         label,
         logged_key_doubt: None,
+        is_key_lost: false,
     };
     batch.key_buffer().extend_from_slice(message.key.unwrap_or_default());
     // A topic has no lines, so the offset serves as the record's location.

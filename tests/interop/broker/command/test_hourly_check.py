@@ -52,7 +52,7 @@ def test_after_a_change_of_the_client_the_suggested_command_finds_the_split_keys
         hourly = ("verify", "-b", topic.bootstrap_servers, "-t", topic.name, *start)
         assert answer(*hourly, exits=1)["written_by"] is None
         report = run(*hourly, exits=1).stdout
-        assert "only a part of the topic was checked" in report
+        assert "this check may have left out records" in report
 
         (suggested,) = (line for line in report.splitlines() if "copartition identify" in line)
         whole = answer(*shlex.split(suggested)[1:], exits=1)
