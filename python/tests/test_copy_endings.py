@@ -111,6 +111,25 @@ def test_a_sudden_drop_to_40_kb_per_second_stays_within_the_default_timeout() ->
     assert transactions[0][0] < 70 and transactions[1][0] < 70 and transactions[2][0] < 30
 
 
+@pytest.mark.parametrize("large_bytes", [2_000, 20_000, 500_000])
+def test_a_few_large_records_do_not_keep_the_queue_nearly_empty(large_bytes: int) -> None:
+    held, lengths = 0, []
+
+    def flush(seconds: float) -> int:
+        nonlocal held
+        lengths.append(held)
+        held = max(held - 10, 0)
+        return held
+
+    chunk = [bytes(200)] * 60 + [bytes(large_bytes)]
+    pacer = TransactionPacer(((chunk, b"") for _ in range(1000)), flush, 200)
+    for contents in pacer.next_transaction(10**6, 3600):
+        held += len(contents)
+    # On average, at least 1 MB of the transaction's 14 to 16 MB is in the queue.
+    mean_record_bytes = sum(map(len, chunk)) / len(chunk)
+    assert sum(lengths) / len(lengths) * mean_record_bytes > 1_000_000
+
+
 def test_a_wide_topic_has_a_longer_queue_that_still_drains_at_5_kb_per_second() -> None:
     transactions = ThrottledProducer(5_000, 0).copy([bytes(8000)] * 4, 40, partitions=5000)
     assert all(60 < seconds < 90 for seconds, _ in transactions[:-1]) and len(transactions) > 2

@@ -57,7 +57,7 @@ class TransactionPacer:
         `max_records` records.
         """
         deadline = time.monotonic() + seconds
-        max_count = self.count + max_records
+        first_count, max_count = self.count, self.count + max_records
         total_bytes = queued_bytes = largest_record = 0
 
         while self._next_chunk:
@@ -65,7 +65,14 @@ class TransactionPacer:
             if self.count + len(contents) > max_count or total_bytes >= _MAX_TRANSACTION_BYTES:
                 return
 
-            while queued_bytes > self._window and time.monotonic() < deadline:
+            # With uneven sizes, the estimate below is far too high, so refilling as soon as it fits
+            # would keep the queue nearly empty. The queue then drains further, and is refilled whole.
+            refill_share = 1.0
+            if queued_bytes > self._window:
+                mean_record = total_bytes / (self.count - first_count)
+                refill_share = min(mean_record / largest_record, 1)
+
+            while queued_bytes > self._window * refill_share and time.monotonic() < deadline:
                 # flush() counts records, not bytes, so assume that each is as large as the largest.
                 queued_bytes = min(queued_bytes, self._flush(0.005) * largest_record)
                 # A quota allows a burst of ten seconds' bytes, so a measured speed would be too
