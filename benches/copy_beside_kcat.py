@@ -1,4 +1,4 @@
-"""Times the topic copier against kcat, on topics with large records or many partitions.
+"""Times the topic copier against kcat, on topics with large or uneven records, or many partitions.
 
 Usage: `python copy_beside_kcat.py MILLISECONDS`, with a broker in KAFKA_BOOTSTRAP_SERVERS whose
 round trip has that delay. The output has the same format as that of `live.py`.
@@ -41,10 +41,17 @@ def create_order(rng: random.Random) -> str:
     return json.dumps({"id": rng.randbytes(16).hex(), "currency": "EUR", "lines": lines})
 
 
+def create_uneven_value(rng: random.Random) -> str:
+    """Returns a value with a median of 500 bytes and a mean of 1 kB. One in 100 is above 8 kB."""
+    size = min(int(rng.lognormvariate(6.2, 1.2)), 900_000)
+    return rng.randbytes(size // 2).hex()
+
+
 WORKLOADS = {
     "1 kB of hex digits": Workload(12, 200_000, "none", lambda rng: rng.randbytes(500).hex()),
     "1 kB of JSON, lz4": Workload(12, 200_000, "lz4", create_order),
     "200 partitions": Workload(200, 4000, "none", lambda rng: rng.randbytes(50).hex()),
+    "200 partitions, uneven sizes": Workload(200, 50_000, "none", create_uneven_value),
 }
 
 

@@ -1,7 +1,8 @@
 """Makes a local broker look distant, with a TCP relay on loopback that delays all data.
 
 `python delay_relay.py MILLISECONDS COMMAND...` runs a command with such a broker in
-KAFKA_BOOTSTRAP_SERVERS. The broker's requests to itself pass through the relay too.
+KAFKA_BOOTSTRAP_SERVERS. The relay has no TCP window, so it stands for a broker with large socket
+buffers. As in a real cluster, the broker's requests to itself are not delayed.
 """
 
 import asyncio
@@ -28,7 +29,13 @@ class DistantBroker(Broker):
         self.round_trip = round_trip
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.address = f"127.0.0.1:{self._listener.getsockname()[1]}"
-        super().__init__(properties=f"advertised.listeners=PLAINTEXT://{self.address}\n")
+        # The broker replaces the port 0 with that of the listener.
+        properties = f"""\
+advertised.listeners=PLAINTEXT://{self.address},DIRECT://127.0.0.1:0
+listener.security.protocol.map=CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,DIRECT:PLAINTEXT
+inter.broker.listener.name=DIRECT
+"""
+        super().__init__(protocols=("DIRECT",), properties=properties)
         threading.Thread(target=asyncio.run, args=[self._serve()], daemon=True).start()
 
     async def _serve(self):
