@@ -11,6 +11,7 @@
 mod checklist;
 mod count_comparison;
 mod expected_share;
+mod key_records;
 mod move_counter;
 mod partition_load;
 mod partitioning;

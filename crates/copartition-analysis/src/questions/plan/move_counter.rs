@@ -5,11 +5,10 @@
 //! to recognize the records that the new partitioner already wrote, and to count **misplaced**
 //! records, which neither partitioner explains.
 
-use std::collections::BTreeMap;
-
 use copartition::{PartitionCount, Placement, Resolved, resolve};
 use hashbrown::HashMap;
 
+use super::key_records::KeyRecords;
 use super::partitioning::Partitioning;
 use super::record_totals::RecordTotals;
 use super::result::{Flow, PartitionerOrigin};
@@ -23,8 +22,8 @@ use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::questions::doubtful_lines::check_named_rules;
 use crate::records::{
-    Batch, DoubtfulLines, HeapBytes, KeyTable, Record, RecordMetadata, RecordSource,
-    checked_add_records, partition_range_error,
+    Batch, DoubtfulLines, KeyTable, Record, RecordMetadata, RecordSource, checked_add_records,
+    partition_range_error,
 };
 
 /// The memory limit, in bytes, for the keys from which the current partitioner is inferred.
@@ -106,54 +105,6 @@ struct Overflow {
     totals: Vec<RecordTotals>,
 }
 
-/// The record counts of one key.
-#[derive(Default)]
-pub(super) struct KeyRecords {
-    total: u64,
-    /// The number of records on each partition. Records without a known partition are not included.
-    by_partition: BTreeMap<u32, u64>,
-}
-
-impl HeapBytes for KeyRecords {
-    fn heap_bytes(&self) -> usize {
-        /// The size of a `BTreeMap` node, which has room for eleven entries and a header.
-        const NODE_BYTES: usize = 11 * size_of::<(u32, u64)>() + 16;
-        /// The estimate assumes that nodes are about half full.
-        const ENTRIES_PER_NODE: usize = 6;
-
-        self.by_partition.len().div_ceil(ENTRIES_PER_NODE) * NODE_BYTES
-    }
-}
-
-impl KeyRecords {
-    /// Returns the number of records on the partition of `placement`, or 0 if it has none.
-    fn count_at(&self, placement: Placement) -> u64 {
-        let partition = assigned_partition(placement);
-        partition.and_then(|partition| self.by_partition.get(&partition)).copied().unwrap_or(0)
-    }
-
-    /// Counts the records that the old partitioner wrote. `old` and `new` are the key's placements
-    /// by the old and the new partitioner, both with the partition count before the change.
-    ///
-    /// All records count if their partitions do not show which partitioner wrote them.
-    fn count_from_old_partitioner(&self, old: Placement, new: Placement) -> u64 {
-        if old == new {
-            return self.total;
-        }
-
-        let on_old_partition = self.count_at(old);
-        let on_new_partition = self.count_at(new);
-        // If the old partitioner gives the key a partition, and records are on the old or the new
-        // one, it wrote those on the old one. Otherwise it may have written any record that is not
-        // on the new partition.
-        if matches!(old, Placement::Partition(_)) && on_old_partition + on_new_partition > 0 {
-            on_old_partition
-        } else {
-            self.total - on_new_partition
-        }
-    }
-}
-
 /// Some records of one key, and where they go before and after the change.
 pub(super) struct KeyRoute<'a> {
     pub(super) key: &'a [u8],
@@ -207,7 +158,10 @@ impl MoveCounter {
 
         let mut batch = Batch::new();
         while source.read(&mut batch)? {
-            for record in batch.records() {
+            for (row, record) in batch.records().enumerate() {
+                if let Some(keys) = batch.keys_to_prefetch(row) {
+                    self.keys.prefetch(keys);
+                }
                 // If a partitioner hashes something other than the key, the caller must supply that
                 // value as the key. Placing the record fails if the value is missing.
                 for side in [self.from, self.to] {
@@ -281,13 +235,7 @@ impl MoveCounter {
                 overflow.observed.add_key(Some(key), partition, records, RecordMetadata::default());
             }
         }
-        self.keys.update_without_shrinking(key, |key_records| {
-            key_records.total = key_records.total.saturating_add(records);
-            if let Some(partition) = partition {
-                let count = key_records.by_partition.entry(partition).or_default();
-                *count = count.saturating_add(records);
-            }
-        });
+        self.keys.update_without_shrinking(key, |counts| counts.add(partition, records));
 
         if self.keys.is_over_limit() {
             if self.overflow.is_none() {
@@ -316,11 +264,12 @@ impl MoveCounter {
 
     /// Adds the records of the keys that are in memory to `totals`, with their partitions.
     fn add_kept_records(&self, mut totals: RecordTotals) -> RecordTotals {
-        for (key, KeyRecords { total, by_partition }) in self.keys.iter() {
-            for (&partition, &records) in by_partition {
+        for (key, key_records) in self.keys.iter() {
+            let mut without_partition = key_records.total;
+            for (partition, records) in key_records.by_partition() {
                 totals.add(key, Some(partition), records);
+                without_partition = without_partition.saturating_sub(records);
             }
-            let without_partition = total.saturating_sub(by_partition.values().sum());
             if without_partition > 0 {
                 totals.add(key, None, without_partition);
             }
@@ -446,7 +395,7 @@ impl MoveCounter {
             INFERENCE_KEY_MEMORY,
         );
         for (key, key_records) in self.keys.iter() {
-            for (&partition, &records) in &key_records.by_partition {
+            for (partition, records) in key_records.by_partition() {
                 observed.add_key(Some(key), partition, records, RecordMetadata::default());
             }
         }
@@ -468,7 +417,7 @@ impl MoveCounter {
         if self.from.hashes_other_input() {
             for (key, key_records) in self.keys.iter() {
                 let expected = assigned_partition(self.place(self.from, key));
-                for (&partition, &records) in &key_records.by_partition {
+                for (partition, records) in key_records.by_partition() {
                     evidence.add(partitioner, Some(key), expected == Some(partition), records);
                 }
             }
@@ -545,7 +494,7 @@ impl MoveCounter {
             let Placement::Partition(old_partition) = self.place(self.from, key) else { continue };
             let new_partition = self.place_after_early_switch(key).and_then(assigned_partition);
 
-            for (&partition, &records) in &key_records.by_partition {
+            for (partition, records) in key_records.by_partition() {
                 if partition != old_partition && Some(partition) != new_partition {
                     misplaced += records;
                 }
