@@ -3,7 +3,7 @@
 //! A [`Placement`] is what a client does with a key: it picks a partition, leaves the record
 //! unassigned until it is sent, or refuses the record.
 
-use copartition::{PartitionCount, Partitioner, Placement, Resolved, UNASSIGNED};
+use copartition::{HashedInput, PartitionCount, Partitioner, Placement, Resolved, UNASSIGNED};
 use copartition_analysis::records::Batch;
 use copartition_analysis::{Error, KeyDisplay, PlacementKind, WhereKey, locate_key, place_record};
 
@@ -39,7 +39,10 @@ impl KeyPlacer {
 pub(crate) struct PlacementPrinter<'a> {
     placer: &'a KeyPlacer,
     format: OutputFormat,
-    rows_printed: u64,
+    /// Whether the JSON array has its first element.
+    is_array_open: bool,
+    /// The buffer for the partitions of a batch.
+    partitions: Vec<i32>,
 }
 
 impl<'a> PlacementPrinter<'a> {
@@ -52,7 +55,7 @@ impl<'a> PlacementPrinter<'a> {
         if format == OutputFormat::Csv {
             output.write_csv([WhereKey::csv_columns(&placer.key_display)])?;
         }
-        Ok(Self { placer, format, rows_printed: 0 })
+        Ok(Self { placer, format, is_array_open: false, partitions: Vec::new() })
     }
 
     /// Prints the row of one key. In the table format, that is only the partition or one word.
@@ -64,56 +67,78 @@ impl<'a> PlacementPrinter<'a> {
     ) -> CliResult<()> {
         match self.format {
             OutputFormat::Table => match placement {
-                Placement::Partition(partition) => output.write_line(partition)?,
-                placement => output.write_line(PlacementKind::from(placement).name())?,
+                Placement::Partition(partition) => output.write_line(partition),
+                placement => output.write_line(PlacementKind::from(placement).name()),
             },
-            OutputFormat::Ndjson => output.write_ndjson(&self.placer.locate(key))?,
-            OutputFormat::Csv => output.write_csv([self.placer.locate(key).csv_cells()])?,
-            OutputFormat::Json => {
-                output.write_line(if self.rows_printed == 0 { "[" } else { "," })?;
-                output.write_json(&self.placer.locate(key))?;
+            OutputFormat::Csv => output.write_csv([self.placer.locate(key).csv_cells()]),
+            OutputFormat::Json | OutputFormat::Ndjson => {
+                self.print_json(&self.placer.locate(key), output)
             }
         }
-        self.rows_printed += 1;
-        Ok(())
     }
 
-    /// Prints the rows of a batch. `partitions` has each record's partition, or [`UNASSIGNED`].
-    pub(crate) fn print_batch(
+    /// Places the keys of a batch with one call, and prints their rows.
+    ///
+    /// Returns `false`, and prints nothing, if the keys must be placed one by one: if the client
+    /// refuses one of them, or hashes something other than the key.
+    pub(crate) fn try_print_batch(
         &mut self,
         batch: &Batch,
-        partitions: &[i32],
         output: &mut Output,
-    ) -> CliResult<()> {
-        if self.format != OutputFormat::Table {
-            for (record, &partition) in batch.records().zip(partitions) {
-                let placement =
-                    u32::try_from(partition).map_or(Placement::Unassigned, Placement::Partition);
-                self.print(record.key, placement, output)?;
-            }
-            return Ok(());
+    ) -> CliResult<bool> {
+        let placer = self.placer;
+        let partitioner = placer.partitioner();
+        if partitioner.hashed_input() != HashedInput::Key {
+            return Ok(false);
+        }
+        self.partitions.resize(batch.len(), UNASSIGNED);
+        let keys = batch.keys()?;
+        if partitioner.place_batch(&keys, placer.partition_count, &mut self.partitions).is_err() {
+            return Ok(false);
         }
 
-        // For speed, the whole batch is formatted into one buffer, without `std::fmt`.
-        let mut text = Vec::with_capacity(4 * partitions.len());
+        let located = batch.records().map(|record| placer.locate(record.key));
+        match self.format {
+            OutputFormat::Table => self.print_partitions(output)?,
+            OutputFormat::Csv => output.write_csv(located.map(|key| key.csv_cells()))?,
+            OutputFormat::Json | OutputFormat::Ndjson => {
+                for key in located {
+                    self.print_json(&key, output)?;
+                }
+            }
+        }
+        Ok(true)
+    }
+
+    /// Prints a key's result as a line of NDJSON, or as the next element of a JSON array.
+    fn print_json(&mut self, key: &WhereKey, output: &mut Output) -> CliResult<()> {
+        if self.format == OutputFormat::Ndjson {
+            return output.write_ndjson(key);
+        }
+        output.write_line(if self.is_array_open { "," } else { "[" })?;
+        self.is_array_open = true;
+        output.write_json(key)
+    }
+
+    /// Prints the partitions of a batch. For speed, they are formatted into one buffer, without
+    /// `std::fmt`.
+    fn print_partitions(&self, output: &mut Output) -> CliResult<()> {
+        let mut text = Vec::with_capacity(4 * self.partitions.len());
         let mut digits = itoa::Buffer::new();
-        for &partition in partitions {
+        for &partition in &self.partitions {
             text.extend_from_slice(match partition {
                 UNASSIGNED => PlacementKind::Unassigned.name().as_bytes(),
                 partition => digits.format(partition).as_bytes(),
             });
             text.push(b'\n');
         }
-        self.rows_printed += partitions.len() as u64;
         output.write_bytes(&text)
     }
 
     /// Closes the array if the format is JSON.
     pub(crate) fn finish(self, output: &mut Output) -> CliResult<()> {
         match self.format {
-            OutputFormat::Json => {
-                output.write_line(if self.rows_printed == 0 { "[]" } else { "]" })
-            }
+            OutputFormat::Json => output.write_line(if self.is_array_open { "]" } else { "[]" }),
             OutputFormat::Table | OutputFormat::Ndjson | OutputFormat::Csv => Ok(()),
         }
     }

@@ -7,7 +7,11 @@ use std::borrow::Cow;
 
 /// Returns whether a character is a control character, changes the direction of text, or looks like
 /// nothing or like a space. The ASCII space itself does not count as invisible.
+#[inline]
 pub fn is_invisible(character: char) -> bool {
+    if character.is_ascii() {
+        return character.is_ascii_control();
+    }
     character.is_control()
         || (character.is_whitespace() && character != ' ')
         || matches!(

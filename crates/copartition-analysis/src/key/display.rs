@@ -200,8 +200,8 @@ impl KeyDisplay {
 pub fn key_hex(key: &[u8]) -> String {
     let mut hex = String::with_capacity(key.len() * 2);
     for byte in key {
-        // Writing to a String cannot fail.
-        let _ = write!(hex, "{byte:02x}");
+        let digits = [byte >> 4, byte & 0xf].map(|digit| char::from_digit(digit.into(), 16));
+        hex.extend(digits.into_iter().flatten());
     }
     hex
 }
