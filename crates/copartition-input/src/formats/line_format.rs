@@ -224,7 +224,9 @@ impl LineFormatParser {
     /// partition is not a number.
     fn split_exactly<'a>(&self, line: &'a [u8], line_number: u64) -> Option<Row<'a>> {
         let mut row = Row::new(line_number, 0);
-        split_fields(line.strip_prefix(&*self.prefix)?, &self.fields, self.greedy_field, &mut row)?;
+        // Comparing with an empty literal is very slow in glibc's `memcmp` for AVX-512.
+        let text = if self.prefix.is_empty() { line } else { line.strip_prefix(&*self.prefix)? };
+        split_fields(text, &self.fields, self.greedy_field, &mut row)?;
 
         // The literal text after a quoted key may also occur in the key, or in a later field.
         if let Some(quoting) = self.key_quoting
@@ -388,7 +390,9 @@ fn split_fields<'a>(
             row.set(slot, Cell::Text(text));
         }
     };
-    let mut rest = text.strip_suffix(&*fields.last()?.1)?;
+    // Comparing with an empty literal is very slow in glibc's `memcmp` for AVX-512.
+    let (_, suffix) = fields.last()?;
+    let mut rest = if suffix.is_empty() { text } else { text.strip_suffix(&**suffix)? };
 
     let (left, right) = fields.split_at_checked(greedy_field)?;
     for (slot, after) in left {

@@ -174,7 +174,9 @@ impl ParquetColumn {
             }
             (StoredValue::Integer(_), ValueType::Time(_))
             | (StoredValue::Bytes(_) | StoredValue::Boolean(_), _) => Ok(()),
-            (StoredValue::Integer(number), _) => write!(text, "{number}"),
+            (StoredValue::Integer(number), _) => {
+                text.write_all(itoa::Buffer::new().format(*number).as_bytes())
+            }
             (StoredValue::Float(number), _) => write!(text, "{number:?}"),
         };
         Ok(())
