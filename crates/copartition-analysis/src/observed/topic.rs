@@ -150,9 +150,9 @@ impl ObservedTopic {
             })
             .map_err(|error| error.into_located_error(source))?;
 
-            // A census mostly waits for memory, so the source reads ahead from then on. New labels
-            // cannot be translated meanwhile, so the numbers must already agree.
-            if self.census.is_some() && self.labels == source.info().labels {
+            // Adding keys mostly waits for memory, so the source reads ahead. New labels cannot be
+            // translated meanwhile, so the numbers must already agree.
+            if self.labels == source.info().labels {
                 for_each_batch(source, |batch| self.add_checked_batch(&name, batch, Some))?;
                 self.labels = source.info().labels.to_vec();
                 break;
