@@ -2,7 +2,7 @@
 // unusual settings, partition arguments and sequences of calls, and must behave alike.
 //
 // The tests use the real node-rdkafka and @confluentinc/kafka-javascript, and librdkafka's mock
-// cluster. Only `cargo xtask test --only node --all` runs this file.
+// cluster. Only `cargo xtask test --only node --full` runs this file.
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'

@@ -1,5 +1,5 @@
-// `setPartitioner` on the real clients on librdkafka, which produce to its mock cluster. They take
-// minutes to build, so only `cargo xtask test --only node --all` runs this.
+// `setPartitioner` on the real clients on librdkafka, which produce to its mock cluster. They must
+// be compiled, so only `cargo xtask test --only node --full` runs this.
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'

@@ -15,6 +15,7 @@ use crate::workspace::Workspace;
 
 mod install;
 mod jvm;
+mod node_addon;
 mod python;
 
 const CLIENT_LIST: &str = "tests/clients.toml";

@@ -24,7 +24,7 @@ const VERSION: &str = env!("CARGO_PKG_VERSION");
 /// The `devDependencies` whose types the samples in `node/test/types` import.
 const TYPED_PACKAGES: [&str; 3] = ["@platformatic/kafka", "apache-arrow", "kafkajs"];
 
-/// The clients that compile librdkafka when they are installed, which takes minutes.
+/// The clients that are native addons around librdkafka.
 const LIBRDKAFKA_CLIENTS: [&str; 2] = ["@confluentinc/kafka-javascript", "node-rdkafka"];
 
 /// A third-party package, and the project whose `node_modules` contains it.
@@ -69,8 +69,8 @@ fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> R
 
 /// Tests the staged package, and returns how many tests passed. A quick run skips the type checker.
 ///
-/// `--full` adds the newest Node.js, bundlers and the development build. `--all` adds the other
-/// releases of Node.js, the stress test, Next.js and the clients that use librdkafka.
+/// `--full` adds the newest Node.js, bundlers, the development build and the clients that use
+/// librdkafka. `--all` adds the other releases of Node.js, the stress test and Next.js.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
@@ -93,13 +93,13 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
         passed += run_tests(bundlers.arg("test/bundlers.mjs"))?;
         passed += test_development_build(workspace)?;
+        passed += test_librdkafka_clients(workspace, &project)?;
         binding_types::generate(workspace, native_module_options(workspace), true)?;
     }
     if scope == Scope::All {
         let mut next = test_command(workspace, &tools::find_node()?, &project);
         next.env("TOOLS", npm::install_tools(workspace, "next")?);
         passed += run_tests(next.arg("test/next.mjs"))?;
-        passed += test_librdkafka_clients(workspace, &project)?;
     }
     Ok(passed)
 }

@@ -2,6 +2,7 @@
 //! Node.js.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::error::Result;
 use crate::files::{copy, lock_directory, read, remove_directory, write};
@@ -51,6 +52,34 @@ fn install_from_lock_file(workspace: &Workspace, project: &Path) -> Result {
 
 /// Installs one package (`name@version`) in `target/DIRECTORY`, once, and returns that directory.
 pub fn install_package(workspace: &Workspace, directory: &str, package: &str) -> Result<PathBuf> {
+    install_once(workspace, directory, package, |project| {
+        // Otherwise Confluent's client downloads its dependencies from outside of any registry.
+        run(install_command(workspace, project, package).env("CKJS_LINKING", "dynamic"))
+    })
+}
+
+/// Like [`install_package`], but calls `build` with the directory instead of running the package's
+/// install scripts.
+pub fn install_and_build_package(
+    workspace: &Workspace,
+    directory: &str,
+    package: &str,
+    build: impl FnOnce(&Path) -> Result,
+) -> Result<PathBuf> {
+    install_once(workspace, directory, package, |project| {
+        run(install_command(workspace, project, package).arg("--ignore-scripts"))?;
+        build(project)
+    })
+}
+
+/// Calls `install` with a new project in `target/DIRECTORY`, unless `package` is already installed
+/// there. Returns that directory.
+fn install_once(
+    workspace: &Workspace,
+    directory: &str,
+    package: &str,
+    install: impl FnOnce(&Path) -> Result,
+) -> Result<PathBuf> {
     tools::find_node()?;
     let project = workspace.target_path(directory);
     let _lock = lock_directory(&project)?;
@@ -61,15 +90,15 @@ pub fn install_package(workspace: &Workspace, directory: &str, package: &str) ->
 
     remove_directory(&project)?;
     write(&project.join("package.json"), "{\"private\":true}\n")?;
-    run(workspace
-        .command("npm")
-        .current_dir(&project)
-        // Otherwise Confluent's client downloads its dependencies from outside of any registry.
-        .env("CKJS_LINKING", "dynamic")
-        .args(["install", "--save-exact", package])
-        .args(QUIET_OPTIONS))?;
+    install(&project)?;
     write(&stamp, package)?;
     Ok(project)
+}
+
+fn install_command(workspace: &Workspace, project: &Path, package: &str) -> Command {
+    let mut npm = workspace.command("npm");
+    npm.current_dir(project).args(["install", "--save-exact", package]).args(QUIET_OPTIONS);
+    npm
 }
 
 /// Installs a release of Node.js for this platform, and returns its executable.

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from drop_in_programs import DROP_INS
-from installed import CLIENTS, RAN, installed
+from installed import CLIENTS, RAN
 from kafka.admin import KafkaAdminClient, NewTopic
 from kafka_broker import Broker
 from topic import Topic
@@ -73,8 +73,6 @@ def pytest_sessionfinish(session, exitstatus):
         "checks of drop-in programs": 8 * len(DROP_INS),
         "sequences that obeyed": 58,
     }
-    if not all(map(installed, ("java", "kafka-python", "kafkajs", "platformatic"))):
-        del wanted["sequences that obeyed"]
     printed = asked.pluginmanager.getplugin("terminalreporter")
     printed.ensure_newline()
     for what, count in wanted.items():

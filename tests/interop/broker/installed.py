@@ -28,9 +28,7 @@ CLIENTS = listed("COPARTITION_CLIENTS", "clients.ndjson")
 
 
 def installed(name):
-    """Returns the newest client of a name such as `java`, `java@3.9` or `kafka-go:hash`, or None when
-    no version of it is here, since its toolchain is missing.
-    """
+    """Returns the newest client of a name such as `java`, `java@3.9` or `kafka-go:hash`."""
     client, version, setting = parts(name)
     versions = [it for it in CLIENTS if parts(it["name"])[0] == client]
     found = [
@@ -39,8 +37,8 @@ def installed(name):
         if f"{parts(it['name'])[1]}.".startswith(f"{version}." if version else "")
         and parts(it["name"])[2] == setting
     ]
-    assert found or not versions, f"tests/clients.toml has no {name} that sends"
-    return found[0] if found else None
+    assert found, f"no program that sends was built for {name}: see tests/clients.toml"
+    return found[0]
 
 
 def kcat_program():

@@ -1,6 +1,7 @@
 //! Installs a client and prepares a test program for it, in the way that its language needs.
 //!
-//! The longer installers have their own modules, [`jvm`](super::jvm) and [`python`](super::python).
+//! The longer installers have their own modules, [`jvm`](super::jvm),
+//! [`node_addon`](super::node_addon) and [`python`](super::python).
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -60,6 +61,10 @@ impl Client {
     /// Installs a Node.js client, and returns the project whose `node_modules` contains it.
     pub fn install_npm_package(&self, workspace: &Workspace) -> Result<PathBuf> {
         let specifier = format!("{}@{}", self.package, self.version);
+        // The librdkafka of confluent-kafka's wheel is found only on Linux.
+        if self.extra_packages == ["librdkafka"] && cfg!(target_os = "linux") {
+            return self.install_node_addon(workspace, &specifier);
+        }
         npm::install_package(workspace, &self.install_directory(), &specifier)
     }
 

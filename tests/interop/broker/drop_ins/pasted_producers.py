@@ -1,7 +1,7 @@
 """For each client, a function that pastes a drop-in line into a producer and sends `KEYS` with it.
 
 Most producers are those of examples/, without their own line and its imports. The large frameworks
-and the Node.js clients that compile librdkafka are only installed with `--all`.
+are only installed with `--all`.
 """
 
 import json
@@ -27,6 +27,7 @@ OWN_IMPORTS = (
     r'(?m)^(import copartition|(import|#include) .*copartition[/._].*|\t.*/copartition/.*")$'
 )
 FIRST_IMPORT = r"(?m)^(import|#include) "
+BUILT_ONLY_WITH_ALL = {"connect", "flink", "quixstreams", "spring-boot"}
 
 
 class Job(NamedTuple):
@@ -61,9 +62,10 @@ class Job(NamedTuple):
 
 
 def newest(programs, name):
+    if name in BUILT_ONLY_WITH_ALL and os.environ.get("COPARTITION_ALL") != "true":
+        pytest.skip(f"{name} is installed only with --all")
     found = [it for it in programs if parts(it["name"])[0] == name]
-    if not found and os.environ.get("COPARTITION_ALL") != "true":
-        pytest.skip(f"{name} is not installed: some clients need --all")
+    assert found, f"no program was built for {name}: run cargo xtask test --only broker"
     return found[0]
 
 

@@ -291,9 +291,11 @@ TABLE = [
         [missing_topic, denied_topic, process_ends_by_itself],
     ),
     Run(
-        {"GIVE_UP_MS": "10000", "TRANSACTIONAL_ID": "interop-{id}"},
-        [commit, abort, commit_with_a_denied_topic, commit_with_a_missing_topic],
+        # With a short limit, a broker that stalls makes a client report a timeout, not the denial.
+        {"GIVE_UP_MS": "120000", "TRANSACTIONAL_ID": "interop-{id}"},
+        [commit, abort, commit_with_a_denied_topic],
     ),
+    Run({"GIVE_UP_MS": "10000", "TRANSACTIONAL_ID": "interop-{id}"}, [commit_with_a_missing_topic]),
     _with_provider("failing", denied_topic_with_a_failing_provider, GIVE_UP_MS="10000"),
     _with_provider("hanging", missing_topic_with_a_hanging_provider, GIVE_UP_MS="10000"),
     _with_provider("slow", denied_topic_with_a_slow_provider, GIVE_UP_MS="10000", WRAP_LATE="1"),

@@ -65,7 +65,6 @@ def test_python(kind, new_topic, like_java, like_plain):
     assert keyed == like_java * len(CONFS)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("client", "package", "places"),
     [

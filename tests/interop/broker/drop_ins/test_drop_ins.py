@@ -89,14 +89,13 @@ def sent(broker, new_topic):
         return name, program["name"], fates
 
     def send_by_own(name):
-        own = installed(PARTITIONERS[name][0])
-        return own and send(own, topics[name][1], [*KEYS, b""])
+        return send(installed(PARTITIONERS[name][0]), topics[name][1], [*KEYS, b""])
 
     with ThreadPoolExecutor(4) as several:
         owns = [several.submit(send_by_own, name) for name in PARTITIONERS]
         runs = [several.submit(send_by, name, it) for name in PARTITIONERS for it in DROP_INS]
         fates = {(name, program): told for name, program, told in (it.result() for it in runs)}
-        assert all(own.result() in (None, len(KEYS) + 1) for own in owns)
+        assert all(own.result() == len(KEYS) + 1 for own in owns)
     read = read_by_java(
         broker.bootstrap_servers, [topic.name for both in topics.values() for topic in both]
     )
@@ -125,12 +124,11 @@ def test_records_lie_where_the_partitioners_own_client_puts_them(sent, program, 
         kinds[it["value"].rpartition("-")[2]].append(it)
     for it in kinds["explicit"]:
         assert it["partition"] == wanted[it["value"]].partition
-    real, empty_is_unassigned = PARTITIONERS[name]
+    _, empty_is_unassigned = PARTITIONERS[name]
     placed = kinds["keyed"] + ([] if empty_is_unassigned else kinds["empty"])
     unassigned = kinds["missing"] + (kinds["empty"] if empty_is_unassigned else [])
-    if installed(real):
-        assert len(own) == len(KEYS) + 1
-        assert [it for it in placed if it["partition"] != own[it["key"]]] == []
+    assert len(own) == len(KEYS) + 1
+    assert [it for it in placed if it["partition"] != own[it["key"]]] == []
     spread = Counter(it["partition"] for it in kinds["missing"])
     if program["name"].partition("@")[0] in STICKY_BY_BYTES:
         assert len({it["partition"] for it in unassigned}) == 1, f"not sticky: {spread}"

@@ -17,7 +17,6 @@ KEY = b"user-3"
 OLD_COUNT, NEW_COUNT = 6, 12
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "count"),
     [

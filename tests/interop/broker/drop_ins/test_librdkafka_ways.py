@@ -10,12 +10,7 @@ from pathlib import Path
 
 import confluent_kafka
 import pytest
-from drop_in_programs import DROP_INS
 from kafka_broker import TARGET
-
-pytestmark = pytest.mark.skipif(
-    all(it["name"] != "librdkafka" for it in DROP_INS), reason="needs librdkafka-dev"
-)
 
 N = 12
 KEYS = [b"", "café".encode(), *(b"order-%d" % number for number in range(58))]

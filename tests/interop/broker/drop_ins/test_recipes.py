@@ -9,7 +9,7 @@ import subprocess
 import confluent_kafka
 import pytest
 from kafka_broker import TARGET
-from pasted_producers import drop_in, runner
+from pasted_producers import runner
 from test_pasted_lines import printed_blocks
 
 N = 23
@@ -79,8 +79,6 @@ def test_a_recipe_is_printed_if_no_setting_matches_and_the_key_decides(client):
 
 @pytest.mark.parametrize("client", ["librdkafka", "cppkafka", "modern-cpp-kafka"])
 def test_a_cpp_recipe_matches_kafka_python(client, new_topic, tmp_path):
-    # This skips the test if librdkafka's headers are missing.
-    drop_in("librdkafka")
     imports, code = printed_recipe(client, "kafka-python")
     marker = "// COMPUTE" if client == "modern-cpp-kafka" else "// CONFIGURE"
     source, program, prefix = tmp_path / "main.cpp", tmp_path / "main", TARGET / "stage/c"

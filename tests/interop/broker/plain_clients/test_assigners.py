@@ -136,8 +136,6 @@ def test_rack_aware_producer_keeps_to_partitions_led_in_its_rack_if_there_are_an
 def sequence_of(broker, admin, topic, client, settings, keys):
     """Has a client send and returns the sequence as `obeys` wants it, but for its assigner."""
     program = installed(client)
-    if program is None:
-        pytest.skip(f"{client} is not installed")
     (metadata,) = admin.describe_topics([topic.name])
     assert send({**program, "settings": settings}, topic, keys) == len(keys)
     records, batches = topic.read(), appended(broker.folder, topic)

@@ -119,7 +119,6 @@ def send_with_javascript(topic, api, settings, *more_settings):
     return json.loads(output.splitlines()[-1])
 
 
-@pytest.mark.slow
 def test_a_classic_javascript_producer_needs_the_setting_in_its_topic_configuration(
     topic, like_java
 ):
@@ -130,7 +129,6 @@ def test_a_classic_javascript_producer_needs_the_setting_in_its_topic_configurat
     assert send_with_javascript(topic, "classic", JAVA, {"acks": -1} | JAVA) == like_java
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("client_settings", "producer_settings", "matches_java"),
     [
