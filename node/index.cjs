@@ -1,3 +1,4 @@
+// @ts-check
 'use strict'
 
 // The package's functions, `partition` and `Partitioner` first. They pass their arguments on to the
@@ -6,12 +7,12 @@
 const native = require('#native')
 const analysis = require('./runtime/analysis.cjs')
 const batch = require('./runtime/batch.cjs')
-const key = require('./runtime/key.cjs')
-const { formatted, isObject, refuseExtra, withArity } = require('./runtime/options.cjs')
+const serializers = require('./runtime/key.cjs')
+const { isObject, readKeyArguments, readKeyFormat, refuseExtra, withArity } = require('./runtime/options.cjs')
 const { random } = require('./runtime/random.cjs')
 
 // Looking these up in the module took a twentieth of each call.
-const { partition: placeByRow, place } = native
+const { partition: placeByRow, partitionFormatted, place, placeFormatted } = native
 
 // To pass a name to the native module and to look it up there takes longer than the hash. So this is
 // done once for each name.
@@ -19,7 +20,7 @@ const { partition: placeByRow, place } = native
 const rows = new Map()
 
 // A version can be written in any number of ways, and memory must stay bounded.
-const MOST_NAMES = 1024
+const MAX_CACHED_NAMES = 1024
 
 /** @type {string | undefined} */
 let lastName
@@ -39,56 +40,81 @@ function partition(key, partitions, partitioner, options, ...extras) {
     return partition(key, partitions, undefined, partitioner)
   }
   // A getter of the options may call this function again, so they are read before `lastRow` is set.
-  const bytes = options === undefined ? key : native.formattedKey(key, options)
+  const format = readKeyFormat(options)
   if (partitioner !== lastName) {
     lastRow = rows.get(partitioner) ?? addRow(partitioner)
     lastName = partitioner
   }
-  return placeByRow(bytes, partitions, lastRow)
+  if (format === undefined) return placeByRow(key, partitions, lastRow)
+  return partitionFormatted(key, partitions, lastRow, format)
 }
 
 /** @param {string | undefined} name */
 function addRow(name) {
   const row = native.row(name)
-  if (rows.size === MOST_NAMES) rows.clear()
+  if (rows.size === MAX_CACHED_NAMES) rows.clear()
   rows.set(name, row)
   return row
 }
+
+/**
+ * A function that takes one key, or a column of keys, and then options.
+ *
+ * @template T
+ * @typedef {(key: unknown, options?: unknown, ...extras: unknown[]) => T} KeyFunction
+ */
 
 class Partitioner {
   // One number for a partitioner and a count. A native object would have to be unwrapped in each
   // call, which takes longer than the call itself. And JavaScript itself checks that `this` is a
   // Partitioner, since only that has this private field.
   #handle
+  #partitionCount
 
+  /**
+   * @param {string} name
+   * @param {number} partitions
+   * @param {unknown[]} extras
+   */
   constructor(name, partitions, ...extras) {
     refuseExtra('new Partitioner', extras)
     this.#handle = native.open(this, name, partitions)
+    this.#partitionCount = partitions
   }
 
+  /** @type {KeyFunction<number | null>} */
   partition(key, options, ...extras) {
-    return place(formatted('partition', key, options, extras), this.#handle)
+    const format = readKeyArguments('partition', options, extras)
+    if (format === undefined) return place(key, this.#handle)
+    return placeFormatted(key, this.#handle, format)
   }
 
+  /** @type {KeyFunction<number>} */
   hash(key, options, ...extras) {
-    return native.hash(formatted('hash', key, options, extras), this.#handle)
+    const format = readKeyArguments('hash', options, extras)
+    if (format === undefined) return native.hash(key, this.#handle)
+    return native.hashFormatted(key, this.#handle, format)
   }
 
+  /** @type {KeyFunction<unknown>} */
   partitionBatch(keys, options, ...extras) {
-    refuseExtra('partitionBatch', extras)
+    if (extras.length > 0) refuseExtra('partitionBatch', extras)
     return batch.partitionBatch(keys, options, this.#handle)
   }
 
+  /** @type {KeyFunction<unknown>} */
   hashBatch(keys, options, ...extras) {
-    refuseExtra('hashBatch', extras)
+    if (extras.length > 0) refuseExtra('hashBatch', extras)
     return batch.hashBatch(keys, options, this.#handle)
   }
 
+  /** @type {KeyFunction<unknown>} */
   countBatch(keys, options, ...extras) {
-    refuseExtra('countBatch', extras)
-    return batch.countBatch(keys, options, this.#handle)
+    if (extras.length > 0) refuseExtra('countBatch', extras)
+    return batch.countBatch(keys, options, this.#handle, this.#partitionCount)
   }
 
+  /** @this {{ name: string, partitions: number }} The native `open` defines these properties. */
   toString() {
     return `Partitioner('${this.name}', ${this.partitions})`
   }
@@ -97,11 +123,20 @@ class Partitioner {
 class RoundRobin {
   #state
 
+  /**
+   * @param {unknown} options
+   * @param {unknown[]} extras
+   */
   constructor(options, ...extras) {
     refuseExtra('new RoundRobin', extras)
     this.#state = native.openRoundRobin(options)
   }
 
+  /**
+   * @param {number} partitions
+   * @param {unknown} options
+   * @param {unknown[]} extras
+   */
   partition(partitions, options, ...extras) {
     refuseExtra('partition', extras)
     return native.roundRobinPartition(this.#state, partitions, options)
@@ -111,49 +146,83 @@ class RoundRobin {
 class StickyCache {
   #state
 
+  /**
+   * @param {unknown} options
+   * @param {unknown[]} extras
+   */
   constructor(options, ...extras) {
     refuseExtra('new StickyCache', extras)
     this.#state = native.openStickyCache(options)
   }
 
+  /**
+   * @param {number} partitions
+   * @param {unknown} options
+   * @param {unknown[]} extras
+   */
   partition(partitions, options, ...extras) {
     refuseExtra('partition', extras)
     return native.stickyCachePartition(this.#state, random, partitions, options)
   }
 
+  /**
+   * @param {number} prev
+   * @param {number} partitions
+   * @param {unknown} options
+   * @param {unknown[]} extras
+   */
   onNewBatch(prev, partitions, options, ...extras) {
     refuseExtra('onNewBatch', extras)
     return native.stickyCacheOnNewBatch(this.#state, random, prev, partitions, options)
   }
 
+  /**
+   * @param {number} partitions
+   * @param {unknown} hasRoom
+   * @param {unknown} options
+   * @param {unknown[]} extras
+   */
   place(partitions, hasRoom, options, ...extras) {
     refuseExtra('place', extras)
     return native.stickyCachePlace(this.#state, random, partitions, hasRoom, options)
   }
 }
 
-function hashing(name) {
+/**
+ * Returns one of the package's hash functions.
+ *
+ * @param {'murmur2' | 'crc32' | 'fnv1a' | 'kafkajsLegacy'} name
+ * @returns {KeyFunction<number>}
+ */
+function createHashFunction(name) {
   const hash = native[name]
-  return (key, options, ...extras) => hash(formatted(name, key, options, extras))
+  const hashFormatted = native[`${name}Formatted`]
+  return (key, options, ...extras) => {
+    const format = readKeyArguments(name, options, extras)
+    return format === undefined ? hash(key) : hashFormatted(key, format)
+  }
 }
 
+/** @type {typeof native.javaPartitionOrder} */
 const javaPartitionOrder = (topic, partitions, total) => native.javaPartitionOrder(topic, partitions, total)
+
+/** @type {Pick<typeof native, 'groupPartition' | 'partitioners' | 'clients' | 'settings'>} */
+const lookups = {
+  groupPartition: (group, partitions) => native.groupPartition(group, partitions),
+  partitioners: () => native.partitioners(),
+  clients: () => native.clients(),
+  settings: (client, like) => native.settings(client, like),
+}
 
 module.exports = {
   partition,
   Partitioner,
-  murmur2: hashing('murmur2'),
-  crc32: hashing('crc32'),
-  fnv1a: hashing('fnv1a'),
-  kafkajsLegacy: hashing('kafkajsLegacy'),
-  ...withArity({
-    groupPartition: (group, partitions) => native.groupPartition(group, partitions),
-    partitioners: () => native.partitioners(),
-    clients: () => native.clients(),
-    settings: (client, like) => native.settings(client, like),
-    ...analysis,
-  }),
-  key: withArity(key),
+  murmur2: createHashFunction('murmur2'),
+  crc32: createHashFunction('crc32'),
+  fnv1a: createHashFunction('fnv1a'),
+  kafkajsLegacy: createHashFunction('kafkajsLegacy'),
+  ...withArity({ ...lookups, ...analysis }),
+  key: withArity(serializers),
   assign: { RoundRobin, StickyCache, ...withArity({ javaPartitionOrder }) },
   version: native.version(),
 }

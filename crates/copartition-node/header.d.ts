@@ -41,6 +41,19 @@ export declare function murmur2(key: Value): number
 export declare function crc32(key: Value): number
 export declare function fnv1a(key: Value): number
 export declare function kafkajsLegacy(key: Value): number
+// Each of these is the function above for a key that needs a format. See `keyFormats`.
+export declare function partitionFormatted(
+  key: Value,
+  partitions: Count,
+  handle: Handle,
+  format: number,
+): number | null
+export declare function placeFormatted(key: Value, handle: Handle, format: number): number | null
+export declare function hashFormatted(key: Value, handle: Handle, format: number): number
+export declare function murmur2Formatted(key: Value, format: number): number
+export declare function crc32Formatted(key: Value, format: number): number
+export declare function fnv1aFormatted(key: Value, format: number): number
+export declare function kafkajsLegacyFormatted(key: Value, format: number): number
 /** Returns a key's partition for a drop-in partitioner, or null if the key does not decide it. */
 export declare function dropInPartition(
   key: Value,
@@ -51,7 +64,7 @@ export declare function dropInPartition(
 export declare function dropInDividend(key: Value, handle: DropInHandle): number | null
 /** Places a record whose key does not decide the partition, and updates `state`. */
 export declare function unassignedPartition(
-  state: number[],
+  state: BigUint64Array,
   handle: DropInHandle,
   partitions: Count,
   available: Optional<number[]>,

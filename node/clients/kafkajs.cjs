@@ -20,9 +20,10 @@ function createPartitioner(partitioner, options) {
 // producer, it makes another partitioner with its own state. So it works with one call too many;
 // otherwise kafkajs would use a function as the partition and drop the record.
 function partitionerOf(dropIns) {
-  const forTopic = createTopicLookup(dropIns, ([handle]) => ({
-    handle,
-    unassignedPartition: unassignedTopics(handle),
+  const forTopic = createTopicLookup(dropIns, (dropIn) => ({
+    handle: dropIn.handle,
+    leavesNullKey: dropIn.leavesNullKey,
+    unassignedPartition: unassignedTopics(dropIn),
   }))
   // kafkajs reuses a topic's array until it reads the metadata again.
   const complete = new WeakSet()
@@ -37,8 +38,9 @@ function partitionerOf(dropIns) {
     if (message.partition !== null && message.partition !== undefined) {
       return native.givenPartition(named(message.partition), partitions)
     }
-    const { handle, unassignedPartition } = forTopic(topic)
-    const placed = native.dropInPartition(written(message.key), handle, partitions)
+    const { handle, leavesNullKey, unassignedPartition } = forTopic(topic)
+    const key = written(message.key) ?? null
+    const placed = key === null && leavesNullKey ? null : native.dropInPartition(key, handle, partitions)
     return placed ?? unassignedPartition(topic, partitions, available(partitionMetadata))
   }
 }

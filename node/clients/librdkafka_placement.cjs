@@ -31,7 +31,7 @@ function openPlacements(nameOrOptions, optionsAfterName) {
   const options = hasOnlyTopics ? nameOrOptions : optionsAfterName
   // Without a name, the drop-in for unlisted topics only serves to validate the options.
   const dropIns = openDropIns(CLIENT, hasOnlyTopics ? 'librdkafka' : nameOrOptions, options)
-  const [, , , refreshInterval] = dropIns.unlisted
+  const { refreshInterval } = dropIns.unlisted
   const hasRefreshInterval = options?.refreshInterval !== undefined
   // Kept for each client, since every held record needs them and reading the settings is slow.
   const limitsByClient = new WeakMap()
@@ -59,7 +59,7 @@ function openPlacements(nameOrOptions, optionsAfterName) {
 // Throws if the configuration sets a partitioner that differs from the one named for unlisted topics.
 function checkUnlistedTopics(name, config) {
   const configured = partitionerIn(config)
-  const [, , , , , setting] = native.openDropIn(name, undefined, false)
+  const { setting } = native.openDropIn(name, undefined, false)
   if (configured === undefined || configured === setting) return
   const message =
     `the name '${name}' would move the topics that are not listed in topics, because the producer's ` +
@@ -77,10 +77,11 @@ class LibrdkafkaPlacement {
   #setting
   #isSet
 
-  constructor([handle, unassigned, , , leavesNullKey, setting]) {
+  constructor(dropIn) {
+    const { handle, unassigned, leavesNullKey, setting } = dropIn
     this.#handle = handle
     this.#unassigned = unassigned
-    this.#unassignedPartition = unassignedTopics(handle)
+    this.#unassignedPartition = unassignedTopics(dropIn)
     this.#leavesNullKey = leavesNullKey
     this.#setting = setting
   }

@@ -6,20 +6,7 @@
 
 const native = require('#native')
 
-/**
- * One validated partitioner: `[handle, unassigned, needsCount, refreshInterval, leavesNullKey,
- * setting]`, as defined in `crates/copartition-node/src/exports/drop_in.rs`.
- *
- * - `handle` identifies the drop-in in later native calls.
- * - `unassigned` names the policy for records whose key does not determine the partition.
- * - `needsCount` is true if a key cannot be reduced to a 32-bit number without the partition count.
- * - `refreshInterval` is the number of milliseconds after which a partition count is fetched again.
- * - `leavesNullKey` is true if the client itself places every record without a key.
- * - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions, or
- *   an empty string if there is none.
- *
- * @typedef {ReturnType<typeof native.openDropIn>} DropIn
- */
+/** @typedef {ReturnType<typeof native.openDropIn>} DropIn One validated partitioner. */
 
 /**
  * @typedef {object} DropIns The partitioners of one producer.

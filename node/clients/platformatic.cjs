@@ -26,9 +26,10 @@ function partitioner(partitioner, options) {
   }
 }
 
-function createTopicPartitioner([handle, unassigned, needsCount]) {
+function createTopicPartitioner(dropIn) {
+  const { handle, unassigned, needsCount } = dropIn
   // The client's own round robin starts at 0.
-  const unassignedPartition = unassignedTopics(handle, unassigned === 'client' ? () => 0 : undefined)
+  const unassignedPartition = unassignedTopics(dropIn, unassigned === 'client' ? () => 0 : undefined)
   if (needsCount) {
     watchSends()
     return (message, key, context) => {

@@ -7,12 +7,19 @@
 
 const native = require('#native')
 const { list } = require('./list.cjs')
-const { withoutStrayFormat } = require('./options.cjs')
+const { findOnlyKeyFormat, withoutStrayFormat } = require('./options.cjs')
 const { pack } = require('./pack.cjs')
 
 // Captured at load time, before other code can replace them.
 const { Array, Float64Array, Int32Array, Uint8Array, Uint32Array } = globalThis
 const { isArray } = Array
+const { hash, hashFormatted, place, placeFormatted } = native
+
+/** The length from which a native batch is faster than one native call for each key. */
+const MIN_BATCH_LENGTH = 128
+
+/** The largest partition count for which `countBatch` counts a short array in JavaScript. */
+const MAX_SHORT_COUNT = 4096
 
 /** V8 ends the process, and does not throw, if an array gets about 134 million elements. */
 const MAX_ARRAY_LENGTH = 100_000_000
@@ -21,6 +28,9 @@ const MAX_ARRAY_LENGTH = 100_000_000
 
 /** @type {BatchFunction} */
 function partitionBatch(keys, options, handle) {
+  const shortResult = mapShortArray(keys, options, handle, place, placeFormatted)
+  if (shortResult) return shortResult
+
   const partitions = native.placeBatch(
     list,
     pack,
@@ -40,6 +50,9 @@ function partitionBatch(keys, options, handle) {
 
 /** @type {BatchFunction} */
 function hashBatch(keys, options, handle) {
+  const shortResult = mapShortArray(keys, options, handle, hash, hashFormatted)
+  if (shortResult) return shortResult
+
   const allocateFlags = isPacked(withoutStrayFormat(keys)) ? undefined : uint8s
   const { hashes, isNull } = native.hashBatch(
     list,
@@ -57,14 +70,77 @@ function hashBatch(keys, options, handle) {
   return result
 }
 
-/** @type {BatchFunction} */
-function countBatch(keys, options, handle) {
+/**
+ * @param {any} keys
+ * @param {unknown} options
+ * @param {number} handle
+ * @param {number} partitionCount
+ */
+function countBatch(keys, options, handle, partitionCount) {
+  if (partitionCount <= MAX_SHORT_COUNT) {
+    const partitions = mapShortArray(keys, options, handle, place, placeFormatted)
+    if (partitions) return countPartitions(partitions, partitionCount)
+  }
+
   const counted = native.countBatch(list, pack, float64s, withoutStrayFormat(keys), options, handle)
   if (isPacked(keys)) return counted
 
   const counts = createArray(counted.counts.length)
   for (let index = 0; index < counts.length; index++) counts[index] = counted.counts[index]
   return { counts, unassigned: counted.unassigned }
+}
+
+/**
+ * Calls a native function for each key of a short array, and returns the results. Returns undefined
+ * if a native batch is needed: for any other column, for other options than a key format, and for
+ * an invalid key, because only a batch names its row in the error.
+ *
+ * @param {unknown} keys
+ * @param {unknown} options
+ * @param {number} handle
+ * @param {typeof place} compute The function for a key without a format.
+ * @param {typeof placeFormatted} computeFormatted The function for a key with a format.
+ */
+function mapShortArray(keys, options, handle, compute, computeFormatted) {
+  if (!isArray(keys)) return undefined
+  const { length } = keys
+  if (length === 0 || length >= MIN_BATCH_LENGTH) return undefined
+  const format = findOnlyKeyFormat(options)
+  if (format === undefined && options !== undefined) return undefined
+
+  const results = createArray(length)
+  for (let row = 0; row < length; row++) {
+    const key = keys[row]
+    // A null key has no hash. Its error would take longer than a native batch.
+    if (compute === hash && (key === null || key === undefined)) return undefined
+    try {
+      results[row] =
+        format === undefined ? compute(key, handle) : computeFormatted(key, handle, format)
+    } catch {
+      return undefined
+    }
+  }
+  return results
+}
+
+/**
+ * Returns the result of `countBatch` for keys that have been placed.
+ *
+ * @param {(number | null)[]} partitions
+ * @param {number} partitionCount
+ */
+function countPartitions(partitions, partitionCount) {
+  /** @type {number[]} */
+  const counts = Array(partitionCount)
+  for (let index = 0; index < partitionCount; index++) counts[index] = 0
+
+  let unassigned = 0
+  for (let row = 0; row < partitions.length; row++) {
+    const partition = partitions[row]
+    if (partition === null) unassigned++
+    else counts[partition]++
+  }
+  return { counts, unassigned }
 }
 
 /**

@@ -41,6 +41,19 @@ export declare function murmur2(key: Value): number
 export declare function crc32(key: Value): number
 export declare function fnv1a(key: Value): number
 export declare function kafkajsLegacy(key: Value): number
+// Each of these is the function above for a key that needs a format. See `keyFormats`.
+export declare function partitionFormatted(
+  key: Value,
+  partitions: Count,
+  handle: Handle,
+  format: number,
+): number | null
+export declare function placeFormatted(key: Value, handle: Handle, format: number): number | null
+export declare function hashFormatted(key: Value, handle: Handle, format: number): number
+export declare function murmur2Formatted(key: Value, format: number): number
+export declare function crc32Formatted(key: Value, format: number): number
+export declare function fnv1aFormatted(key: Value, format: number): number
+export declare function kafkajsLegacyFormatted(key: Value, format: number): number
 /** Returns a key's partition for a drop-in partitioner, or null if the key does not decide it. */
 export declare function dropInPartition(
   key: Value,
@@ -51,7 +64,7 @@ export declare function dropInPartition(
 export declare function dropInDividend(key: Value, handle: DropInHandle): number | null
 /** Places a record whose key does not decide the partition, and updates `state`. */
 export declare function unassignedPartition(
-  state: number[],
+  state: BigUint64Array,
   handle: DropInHandle,
   partitions: Count,
   available: Optional<number[]>,
@@ -123,12 +136,6 @@ export type CountUnknownReason = 'platformatic' | 'node-rdkafka' | 'missing' | '
 export declare function explain(key: any, partitions: Count, options: any): string
 
 /**
- * Returns the key's bytes in the format `options.keyFormat`. Returns the key unchanged if that
- * option is unset, or if the key is null or undefined.
- */
-export declare function formattedKey(key: any, options: any): any
-
-/**
  * Returns the partition of `__consumer_offsets` that belongs to a consumer group. `partitions` is
  * the partition count of that topic, and defaults to Kafka's default.
  */
@@ -157,6 +164,9 @@ export declare function identify(toArray: any, keys: any, observed: any, partiti
  */
 export declare function javaPartitionOrder(topic: TopicName, partitions: Count, total: Optional<TotalPartitions>): List<number>
 
+/** Returns the names of the key formats. A name's index stands for its format in other calls. */
+export declare function keyFormats(): List<string>
+
 /** Generates keys that a partitioner sends to chosen partitions. */
 export declare function keysFor(toArray: any, partitions: Count, partitioner: Optional<PartitionerName>, options: any): string
 
@@ -169,17 +179,27 @@ export declare function open(target: any, name: PartitionerName, partitions: Cou
 /**
  * Validates the arguments of a drop-in partitioner. `fetchesCounts` is true for a drop-in that
  * fetches partition counts itself, and so accepts the option `refreshInterval`.
- *
- * Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`:
- *
- * - `unassigned` names the policy for records whose key does not decide the partition.
- * - `needsCount` is true if `dropInDividend` cannot be used, because the partitioner's digest has
- *   more than 32 bits.
- * - `leavesNullKey` is true if the client itself places every record without a key.
- * - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions,
- *   or an empty string if there is none.
  */
-export declare function openDropIn(partitioner: PartitionerName, options: any, fetchesCounts: boolean): [DropInHandle, string, boolean, number, boolean, string]
+export declare function openDropIn(partitioner: PartitionerName, options: any, fetchesCounts: boolean): OpenedDropIn
+
+/** One validated partitioner of a drop-in. */
+export interface OpenedDropIn {
+  /** Identifies the drop-in in later native calls. */
+  handle: DropInHandle
+  /** The name of the policy for records whose key does not decide the partition. */
+  unassigned: string
+  /** Whether `dropInDividend` cannot be used, because the digest has more than 32 bits. */
+  needsCount: boolean
+  /** The number of milliseconds after which a partition count is fetched again. */
+  refreshInterval: number
+  /** Whether the client itself places every record without a key. */
+  leavesNullKey: boolean
+  /**
+   * The value of librdkafka's `partitioner` setting that gives the same partitions, or an empty
+   * string if there is none.
+   */
+  setting: string
+}
 
 /** Returns the initial state of a `RoundRobin`: `[counter, resetting]`. */
 export declare function openRoundRobin(options: any): List<number | boolean>
@@ -191,11 +211,11 @@ export declare function openRoundRobin(options: any): List<number | boolean>
 export declare function openStickyCache(options: any): List<null | boolean>
 
 /**
- * Returns the initial state that `unassignedPartition` needs for one topic:
- * `[counter, sticky, stickyUntil]`. `draw` is a random 32-bit integer at which a round robin
+ * Writes the initial state that `unassignedPartition` needs for one topic to `state`, a
+ * `BigUint64Array` of three elements. `draw` is a random 32-bit integer at which a round robin
  * starts.
  */
-export declare function openUnassignedTopic(handle: DropInHandle, draw: number): List<number>
+export declare function openUnassignedTopic(state: any, handle: DropInHandle, draw: number): void
 
 /** An element of the result of `partitioners`. */
 export interface PartitionerInfo {
@@ -220,6 +240,12 @@ export declare function plan(toArray: any, options: any): string
 
 /** Returns keys whose partitions reveal which partitioner a producer uses. */
 export declare function probeKeys(partitions: Count): string
+
+/**
+ * Validates the options of a function that takes one key. Returns the index of the format
+ * `options.keyFormat`, or null if that option is unset.
+ */
+export declare function readKeyFormat(options: any): number | null
 
 /**
  * Throws a `TypeError` with the code `key_type`. Its message says that the argument `name` must be
@@ -290,56 +316,56 @@ export declare function version(): string
 
 export declare namespace key {
   /** Returns the byte that Java's `BooleanSerializer` writes. */
-  export function boolean(value: Bool): Buffer
+  export function boolean(output: any, value: Bool): any
   /**
    * Returns the bytes that Java's `ByteBufferSerializer` writes for a buffer that wraps `array`. The
    * options default to `position` 0, the array's length as `limit`, and `flips` false.
    */
-  export function byteBuffer(array: any, options: any): Buffer
+  export function byteBuffer(output: any, array: any, options: any): any
   /** Lists the values for which some serializer writes exactly the bytes of `key`. */
   export function candidates(key: any): List<any>
   /** Returns the bytes that Java's `DoubleSerializer` writes. */
-  export function double(number: Double): Buffer
+  export function double(output: any, number: Double): any
   /** Returns the bytes that Java's `FloatSerializer` writes. */
-  export function float(number: Float): Buffer
+  export function float(output: any, number: Float): any
   /** Returns the bytes that Java's `IntegerSerializer` writes. */
-  export function int(number: Int): Buffer
+  export function int(output: any, number: Int): any
   /** Returns the bytes of `JSON.stringify(text)`. */
-  export function jsonString(text: KeyText): Buffer
+  export function jsonString(output: any, text: KeyText): any
   /** Returns the bytes that kafkajs hashes for a number: the text `String(number)`. */
-  export function kafkajsNumber(number: Double): Buffer
+  export function kafkajsNumber(output: any, number: Double): any
   /** Returns the bytes that kafkajs sends for a string key. */
-  export function kafkajsString(text: Utf16): Buffer
+  export function kafkajsString(output: any, text: Utf16): any
   /**
    * Returns the bytes that kafkajs hashes for a `Uint8Array` that is not a `Buffer`: its elements in
    * decimal, separated by commas.
    */
-  export function kafkajsUint8Array(bytes: any): Buffer
+  export function kafkajsUint8Array(output: any, bytes: any): any
   /** Returns the bytes that Java's `LongSerializer` writes. */
-  export function long(number: Long): Buffer
+  export function long(output: any, number: Long): any
   /** Returns the bytes that confluent_kafka's `DoubleSerializer` writes. */
-  export function rawDouble(number: Double): Buffer
+  export function rawDouble(output: any, number: Double): any
   /**
    * Returns the value of the record header that holds a schema's GUID. Pass `indexes` only for a
    * Protobuf schema.
    */
-  export function schemaIdHeader(guid: any, indexes: Optional<MessageIndexes>): Buffer
+  export function schemaIdHeader(output: any, guid: any, indexes: Optional<MessageIndexes>): any
   /** Returns `payload` in the wire format of Confluent's Schema Registry, which prefixes a schema id. */
-  export function schemaIdPrefix(schemaId: SchemaId, payload: any): Buffer
+  export function schemaIdPrefix(output: any, schemaId: SchemaId, payload: any): any
   /**
    * Returns a Protobuf `payload` in the wire format of Confluent's Schema Registry, which prefixes a
    * schema id and message indexes. The option `deprecated` selects the older encoding of the
    * indexes.
    */
-  export function schemaIdPrefixProtobuf(schemaId: SchemaId, indexes: MessageIndexes, payload: any, options: any): Buffer
+  export function schemaIdPrefixProtobuf(output: any, schemaId: SchemaId, indexes: MessageIndexes, payload: any, options: any): any
   /** Returns the bytes that the `SessionWindowedSerializer` of Kafka Streams writes. */
-  export function sessionWindowed(inner: any, start: WindowStart, end: WindowEnd): Buffer
+  export function sessionWindowed(output: any, inner: any, start: WindowStart, end: WindowEnd): any
   /** Returns the bytes that Java's `ShortSerializer` writes. */
-  export function short(number: Short): Buffer
+  export function short(output: any, number: Short): any
   /** Returns the bytes that Java's `StringSerializer` writes. */
-  export function string(text: Utf16): Buffer
+  export function string(output: any, text: Utf16): any
   /** Returns the bytes that the `TimeWindowedSerializer` of Kafka Streams writes. */
-  export function timeWindowed(inner: any, start: WindowStart): Buffer
+  export function timeWindowed(output: any, inner: any, start: WindowStart): any
   /** Returns the bytes that Java's `UUIDSerializer` writes: the UUID's 36 characters. */
-  export function uuid(uuid: Uuid): Buffer
+  export function uuid(output: any, uuid: Uuid): any
 }

@@ -11,6 +11,18 @@ const KEY_ALONE =
   'left out: pass only the key, as in (key) => p.partition(key). ' +
   'Only partition(key, count, name, options) takes a count and a name'
 
+// Captured at load time, before other code can replace it.
+const { isArray } = Array
+
+/** @type {Map<unknown, number>} The number by which the native module knows each key format. */
+const FORMAT_INDICES = new Map(native.keyFormats().map((name, index) => [name, index]))
+
+// Most programs use one format, and comparing its name is faster than looking it up.
+/** @type {unknown} */
+let lastFormatName
+/** @type {number | undefined} */
+let lastFormatIndex
+
 /**
  * @param {unknown} value
  * @returns {value is object}
@@ -23,7 +35,7 @@ const isObject = (value) => typeof value === 'object' && value !== null
  * @param {unknown} index
  * @param {unknown} array
  */
-const isFromMap = (index, array) => typeof index === 'number' && Array.isArray(array)
+const isFromMap = (index, array) => typeof index === 'number' && isArray(array)
 
 /**
  * Throws if a function got an argument after its last parameter.
@@ -43,19 +55,49 @@ function refuseExtra(functionName, extras) {
 }
 
 /**
- * Reads the arguments of a function that takes one key and its options. Returns the key's bytes in
- * the format `options.keyFormat`, or the key unchanged if there is none.
+ * Reads the arguments that follow the key in a function that takes one key and its options. Returns
+ * the index of the format `options.keyFormat`, or undefined if there is none.
  *
  * @param {string} functionName
- * @param {unknown} key
  * @param {unknown} options
  * @param {unknown[]} extras The arguments after the options.
  */
-function formatted(functionName, key, options, extras) {
-  if (extras.length === 1 && isFromMap(options, extras[0])) return key
+function readKeyArguments(functionName, options, extras) {
+  if (extras.length === 1 && isFromMap(options, extras[0])) return undefined
   if (typeof options === 'number') native.refuseArgument('the second argument', KEY_ALONE, options)
   if (extras.length > 0) refuseExtra(functionName, extras)
-  return options === undefined ? key : native.formattedKey(key, options)
+  return readKeyFormat(options)
+}
+
+/**
+ * Validates options that may have only `keyFormat`. Returns the index of that format, or undefined
+ * if there is none.
+ *
+ * @param {unknown} options
+ */
+function readKeyFormat(options) {
+  if (options === undefined) return undefined
+  return findOnlyKeyFormat(options) ?? native.readKeyFormat(options) ?? undefined
+}
+
+/**
+ * Returns the index of the key format if the options are a valid `keyFormat` and nothing else.
+ * Otherwise it returns undefined, and the native module must validate them, which is far slower.
+ *
+ * @param {any} options
+ */
+function findOnlyKeyFormat(options) {
+  if (!isObject(options) || isArray(options) || 'then' in options) return undefined
+  for (const name in options) {
+    if (name !== 'keyFormat') return undefined
+  }
+
+  const { keyFormat } = /** @type {{ keyFormat?: unknown }} */ (options)
+  if (keyFormat !== lastFormatName) {
+    lastFormatIndex = FORMAT_INDICES.get(keyFormat)
+    lastFormatName = keyFormat
+  }
+  return lastFormatIndex
 }
 
 /**
@@ -66,14 +108,18 @@ function formatted(functionName, key, options, extras) {
  * @returns {T}
  */
 function withArity(functions) {
-  const wrappers = Object.entries(functions).map(([name, original]) => ({
+  const wrappers = Object.entries(functions).map(([name, original]) => {
+    const arity = original.length
+    return {
     /** @param {unknown[]} args The method syntax keeps the name, which stack traces show. */
     [name](...args) {
-      const isMapped = original.length === 1 && args.length === 3 && isFromMap(args[1], args[2])
-      if (args.length > original.length && !isMapped) refuseExtra(name, args.slice(original.length))
+      if (args.length > arity) {
+        const isMapped = arity === 1 && args.length === 3 && isFromMap(args[1], args[2])
+        if (!isMapped) refuseExtra(name, args.slice(arity))
+      }
       return original(...args)
     },
-  }))
+  }}) 
   return Object.assign({}, ...wrappers)
 }
 
@@ -100,4 +146,4 @@ function withoutStrayFormat(object, allowedName) {
   throw Object.assign(new TypeError(message), { code: 'key_type' })
 }
 
-module.exports = { PLAN_ARGUMENT, formatted, isObject, refuseExtra, withArity, withoutStrayFormat }
+module.exports = { PLAN_ARGUMENT, findOnlyKeyFormat, isObject, readKeyArguments, readKeyFormat, refuseExtra, withArity, withoutStrayFormat }

@@ -1,7 +1,9 @@
 'use strict'
 
 // Packs the keys of an array into one buffer, since reading them one by one through Node-API takes
-// several times as long. It only packs bytes and ASCII text; other keys are read one by one.
+// several times as long. It packs bytes, text or integers; a mix of them is read one by one.
+
+const { packIntegers } = require('./pack_integers.cjs')
 
 // Stored before other code can replace them.
 const { Buffer, Int32Array, Reflect, TextEncoder, Uint8Array } = globalThis
@@ -13,16 +15,20 @@ const { set } = prototype
 const [classOf, lengthOf] = [Symbol.toStringTag, 'length'].map(
   (name) => Object.getOwnPropertyDescriptor(prototype, name).get,
 )
-// jsdom has no TextEncoder, so texts are read one by one there.
+// jsdom has no TextEncoder, so the native module converts all text there.
 const encoder = TextEncoder && new TextEncoder()
 const encodeInto = encoder?.encodeInto
 
 // Less than the longest string of V8.
 const MOST_BYTES = 2 ** 28
 
-// `{ data, offsets, validity }` of the keys from `start` to before `end`; undefined if they must be
-// read one by one.
-function pack(keys, start, end) {
+// V8 answers this at once for a string that has only Latin-1 characters.
+const BEYOND_LATIN1 = /[^\0-\xff]/
+
+// Packs the keys from `start` to before `end`; undefined if they must be read one by one. The result's
+// `form` is 'bytes' or 'ascii' for `{ data, offsets, validity }`, 'utf16' for `{ text, offsets,
+// validity }`, or 'integers', but that only if the key format takes them.
+function pack(keys, start, end, takesIntegers) {
   const parts = []
   const offsets = new Int32Array(end - start + 1)
   let validity
@@ -34,6 +40,9 @@ function pack(keys, start, end) {
       validity ??= new Uint8Array((end - start + 7) >> 3).fill(255)
       validity[row >> 3] &= ~(1 << (row & 7))
     } else {
+      if (areTexts === undefined && takesIntegers && (typeof key === 'number' || typeof key === 'bigint')) {
+        return packIntegers(keys, start, end)
+      }
       const isText = typeof key === 'string'
       if (isText !== (areTexts ??= isText)) return
       if (!isText && apply(classOf, key, []) !== 'Uint8Array') return
@@ -48,10 +57,11 @@ function pack(keys, start, end) {
   }
   const data = allocate(bytes)
   if (areTexts) {
-    if (!encodeInto) return
     const text = apply(join, parts, [''])
     // Other characters have more bytes than UTF-16 units.
-    if (apply(encodeInto, encoder, [text, data]).read !== text.length) return
+    const isAscii =
+      encodeInto && !BEYOND_LATIN1.test(text) && apply(encodeInto, encoder, [text, data]).read === text.length
+    if (!isAscii) return { form: 'utf16', text, offsets, validity }
   } else {
     for (let row = 0; row < parts.length; row++) {
       const part = parts[row]
@@ -61,7 +71,7 @@ function pack(keys, start, end) {
       apply(set, data, [part, offsets[row]])
     }
   }
-  return { data, offsets, validity }
+  return { form: areTexts ? 'ascii' : 'bytes', data, offsets, validity }
 }
 
 module.exports = { pack }

@@ -6,6 +6,8 @@
 // A general library for this cannot know when a copied array is no longer needed, or which one was written
 // to. Here a copy is freed when the call ends, so that a long loop needs no more memory than one call.
 
+const { outputArrays } = require('./output_arrays.cjs')
+
 // The numbers of js_native_api_types.h.
 const OK = 0
 const INVALID = 1
@@ -123,7 +125,7 @@ function instantiate(compiled) {
     while (top > first) {
       const value = values[--top]
       let copy = copies[top]
-      if (copy && results.delete(value)) bytesOf(value).set(view(copy.at, copy.size))
+      if (copy && (results.delete(value) || outputArrays.has(value))) bytesOf(value).set(view(copy.at, copy.size))
       for (; copy; copy = copy.before) wasm.deallocate(copy.at, copy.size)
       values[top] = undefined
     }

@@ -107,7 +107,9 @@ test('each function of key takes as many arguments as the native one', () => {
     declared.map(([, name]) => name),
   )
   for (const [, name, parameters] of declared) {
-    const args = parameters.split(', ').map(() => Symbol('invalid'))
+    // The package itself passes the parameter `output`.
+    const userParameters = parameters.split(', ').filter((it) => !it.startsWith('output:'))
+    const args = userParameters.map(() => Symbol('invalid'))
     const isExtra = (error) => error.message.includes('no further argument')
     assert.throws(
       () => key[name](...args),

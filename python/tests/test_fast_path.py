@@ -4,6 +4,7 @@ The fast path must handle common calls itself, with the same results as its fall
 pyo3 function. `_calls_passed_on()` counts the calls that used the fallback.
 """
 
+import uuid
 from collections.abc import Callable
 from typing import Any
 
@@ -31,7 +32,7 @@ def test_common_calls_take_the_fast_path_and_match_the_fallback(
         fallback_calls = _calls_passed_on()
         fast_result = call()
         assert _calls_passed_on() == fallback_calls
-        # The fast path does not handle `key_format`, so this call uses the fallback.
+        # The fast path does not handle `key_format=None`, so this call uses the fallback.
         assert call(key_format=None) == fast_result
         assert _calls_passed_on() == fallback_calls + 1
 
@@ -46,3 +47,27 @@ def test_hashes_take_the_fast_path_and_match_the_fallback(name: str) -> None:
         assert _calls_passed_on() == fallback_calls
         assert function(key, key_format=None) == fast_result
         assert _calls_passed_on() == fallback_calls + 1
+
+
+@pytest.mark.parametrize(
+    ("key", "key_format"),
+    [
+        (-42, "long"),
+        (42, "utf8"),
+        (1.5, "double"),
+        (True, "boolean"),
+        (uuid.UUID(int=42), "uuid"),
+        ("2a", "hex"),
+    ],
+)
+def test_a_key_with_a_format_takes_the_fast_path(key: Any, key_format: Any) -> None:
+    partitioner = copartition.Partitioner("java", 997)
+    # This also imports the class `UUID`, which only a slower call may do.
+    [partition] = partitioner.partition_batch([key], key_format=key_format)
+    [key_hash] = partitioner.hash_batch([key], key_format=key_format)
+
+    fallback_calls = _calls_passed_on()
+    assert partitioner.partition(key, key_format=key_format) == partition
+    assert copartition.partition(key, 997, key_format=key_format) == partition
+    assert copartition.murmur2(key, key_format=key_format) == key_hash
+    assert _calls_passed_on() == fallback_calls

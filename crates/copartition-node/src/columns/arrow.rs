@@ -112,7 +112,12 @@ pub(crate) fn is_text_vector(vector: Value<'_>) -> Result<bool, CallError> {
     let data_type = vector.get_property(c"type")?;
     let value_type =
         optional_property(data_type, c"dictionary")?.as_defined()?.unwrap_or(data_type);
-    let type_id = optional_property(value_type, c"typeId")?.as_f64()?.unwrap_or_default() as i64;
+    is_text_type(value_type)
+}
+
+/// Returns whether an Arrow type is one of the string types.
+fn is_text_type(data_type: Value<'_>) -> Result<bool, CallError> {
+    let type_id = optional_property(data_type, c"typeId")?.as_f64()?.unwrap_or_default() as i64;
     Ok(matches!(type_id, type_id::UTF8 | type_id::LARGE_UTF8 | type_id::UTF8_VIEW))
 }
 
@@ -146,7 +151,8 @@ fn read_chunk<'env>(
     let validity = ValidityBitmap::new(bits, first_bit)?;
 
     let layout = read_layout(&name, data, data_type, extension, role)?;
-    Ok(Chunk { name, layout, len: Some(len), validity })
+    let is_text = matches!(layout, ChunkLayout::Uuids(_)) || is_text_type(data_type)?;
+    Ok(Chunk { name, layout, is_text, len: Some(len), validity })
 }
 
 /// Finds the typed arrays that hold the keys of a `Data` object whose `type` is `data_type`.

@@ -30,6 +30,8 @@ pub(crate) struct Chunk<'env> {
     /// The chunk's name in error messages, such as `keys.data[0]`.
     pub(crate) name: String,
     pub(crate) layout: ChunkLayout<'env>,
+    /// Whether the keys are text, as those of strings and UUIDs are, and not bytes or integers.
+    pub(crate) is_text: bool,
     /// The number of keys that an Arrow chunk declares. It is `None` for other chunks, which have
     /// as many keys as their arrays hold.
     pub(crate) len: Option<usize>,
@@ -98,9 +100,9 @@ impl<'env> ValidityBitmap<'env> {
 pub(crate) type ChunkVisitor<'a> = dyn FnMut(&Keys<'_>) -> Result<(), CallError> + 'a;
 
 impl<'env> Chunk<'env> {
-    /// Creates a chunk that has all the keys in its arrays, and no validity bitmap.
+    /// Creates a chunk that has all the keys in its arrays, no text, and no validity bitmap.
     pub(crate) fn new(name: &str, layout: ChunkLayout<'env>) -> Self {
-        Self { name: name.into(), layout, len: None, validity: None }
+        Self { name: name.into(), layout, is_text: false, len: None, validity: None }
     }
 
     /// Returns the number of keys, including null keys.
@@ -231,8 +233,9 @@ impl<'env> Chunk<'env> {
     ) -> Result<(), CallError> {
         // The store holds the keys that `format` has to encode. Other keys stay borrowed.
         let mut store = KeyStore::starting_at(first_row);
-        let mut encode_and_visit =
-            |texts: Keys<'_>| visit(&store.of_texts(with_nulls(texts, validity)?, format)?);
+        let mut encode_and_visit = |texts: Keys<'_>| {
+            visit(&store.of_byte_strings(with_nulls(texts, validity)?, self.is_text, format)?)
+        };
 
         // SAFETY: no JavaScript may run while the arrays are borrowed. They are passed only to the
         // core, which cannot call JavaScript, and to `visit`, for which the caller guarantees this.
@@ -268,7 +271,7 @@ impl<'env> Chunk<'env> {
                         .collect::<Result<Vec<_>, _>>()?;
                     let buffers: Vec<&[u8]> = buffers.iter().map(AsRef::as_ref).collect();
                     let texts = Keys::views(prefix(views, len)?, &buffers, validity)?;
-                    visit(&store.of_texts(texts, format)?)
+                    visit(&store.of_byte_strings(texts, self.is_text, format)?)
                 }
                 ChunkLayout::Integers(integers) => {
                     let format = key_format::require_numeric(format)?;
@@ -415,8 +418,7 @@ fn concatenate(
         let first_row = store.rows();
         let mut append = |keys: &Keys<'_>| {
             for row in 0..keys.len() {
-                // The keys are encoded already, and `Utf8` stores their bytes unchanged.
-                store.push(keys.get(row).as_deref(), KeyFormat::Utf8)?;
+                store.push_encoded(keys.get(row).as_deref());
             }
             Ok(())
         };

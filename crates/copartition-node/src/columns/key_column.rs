@@ -22,6 +22,7 @@ use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;
 use crate::columns::chunk::{Chunk, ChunkLayout, NamedArray, ValidityBitmap, copy_keys};
+use crate::columns::joined_text::JoinedText;
 use crate::convert::error::CallError;
 use crate::convert::hint::KeyName;
 use crate::convert::options::read_options;
@@ -63,8 +64,9 @@ pub(crate) struct JsHelpers<'env> {
     /// `list(iterable)` of `node/runtime/list.cjs`. It converts an iterable to an array, and
     /// returns undefined for any other value.
     pub(crate) to_array: Value<'env>,
-    /// `pack(keys, start, end)` of `node/runtime/pack.cjs`. It copies a range of an array into a
-    /// packed column, and returns undefined if it cannot pack those keys.
+    /// `pack(keys, start, end, takesIntegers)` of `node/runtime/pack.cjs`. It copies a range of an
+    /// array into a packed column, a joined text or an array of integers. It returns undefined if
+    /// it cannot pack those keys.
     ///
     /// This is faster than reading each element through Node-API. `cargo xtask bench columns`
     /// (`benches/batches.mjs`) measures it: see `partitionBatch(keys[])` under "Node.js" in
@@ -224,6 +226,22 @@ fn read_packed<'env>(name: &str, keys: Value<'env>) -> Result<Chunk<'env>, CallE
     Ok(Chunk { validity, ..Chunk::new(name, ChunkLayout::Offsets { data, offsets }) })
 }
 
+/// Reads the result of [`JsHelpers::pack`] as a chunk. Returns `None` for a joined text.
+fn read_pack_result(packed: Value<'_>) -> Result<Option<Chunk<'_>>, CallError> {
+    let form = packed.get_property(c"form")?.to_string_lossy()?;
+    Ok(match form.as_deref() {
+        Some("bytes") => Some(read_packed("keys", packed)?),
+        Some("ascii") => Some(Chunk { is_text: true, ..read_packed("keys", packed)? }),
+        Some("integers") => {
+            let integers = NamedArray::new("", packed.get_property(c"integers")?);
+            let bits = NamedArray::new(".validity", packed.get_property(c"validity")?);
+            let validity = ValidityBitmap::new(bits, 0)?;
+            Some(Chunk { validity, ..Chunk::new("keys", ChunkLayout::Integers(integers)) })
+        }
+        _ => None,
+    })
+}
+
 #[cold]
 fn not_a_column_error(keys: Value<'_>) -> CallError {
     type_error("keys", "an array or a column of keys", keys)
@@ -268,12 +286,19 @@ impl KeyArray<'_> {
         let first_row = rows.start as usize;
 
         if rows.end - rows.start >= MIN_PACKED_LEN {
-            let packed = self.pack.call(FnArgs::from((self.keys, rows.start, rows.end)))?;
+            let takes_integers = format.is_some_and(KeyFormat::takes_whole_numbers);
+            let arguments = (self.keys, rows.start, rows.end, takes_integers);
+            let packed = self.pack.call(FnArgs::from(arguments))?;
             if packed.value_type()? == ValueType::Object {
-                let chunk = read_packed("keys", packed)?;
-                let mut visit_chunk = |keys: &Keys<'_>| visit(first_row, keys);
-                // SAFETY: `visit` must not run JavaScript, which the caller guarantees.
-                return unsafe { chunk.with_keys(first_row, format, &mut visit_chunk) };
+                if let Some(chunk) = read_pack_result(packed)? {
+                    let mut visit_chunk = |keys: &Keys<'_>| visit(first_row, keys);
+                    // SAFETY: `visit` must not run JavaScript, which the caller guarantees.
+                    return unsafe { chunk.with_keys(first_row, format, &mut visit_chunk) };
+                }
+                if let Some(text) = JoinedText::read(packed)? {
+                    let mut store = KeyStore::starting_at(first_row);
+                    return visit(first_row, &store.of_byte_strings(text.keys()?, true, format)?);
+                }
             }
         }
 
@@ -293,15 +318,24 @@ impl KeyArray<'_> {
             let element = self.keys.get_element(row)?;
             let element_name = format_args!("keys[{row}]");
             let name = KeyName::Row(&element_name);
-            // SAFETY: no JavaScript may run while the text is borrowed. `store.push` copies it
-            // before the getter of the next element can run.
-            let text = unsafe {
+            // SAFETY: no JavaScript may run while the key is borrowed. The store copies it before
+            // the getter of the next element can run.
+            unsafe {
                 match format {
-                    None => key::read_optional_named(element, name, None, &mut buffer)?,
-                    Some(format) => key_format::read_key_text(element, name, format, &mut buffer)?,
+                    None => {
+                        store.push_encoded(key::read_optional_named(
+                            element,
+                            name,
+                            None,
+                            &mut buffer,
+                        )?);
+                    }
+                    Some(format) => {
+                        let input = key_format::read_key_input(element, name, format, &mut buffer)?;
+                        store.push(input.as_ref(), format)?;
+                    }
                 }
-            };
-            store.push(text, format.unwrap_or_default())?;
+            }
         }
         Ok(store)
     }

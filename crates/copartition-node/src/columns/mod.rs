@@ -5,4 +5,5 @@
 
 pub(crate) mod arrow;
 mod chunk;
+mod joined_text;
 pub(crate) mod key_column;

@@ -105,7 +105,13 @@ pub(crate) unsafe fn read_required<'call>(
 ) -> Result<&'call [u8], CallError> {
     // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
     let key = unsafe { borrow_string_or_uint8_array(value, KeyName::Single, buffer) }?;
-    key.ok_or_else(|| key_type_error(KeyName::Single, None, REQUIRED_KEY_TYPES, value))
+    key.ok_or_else(|| required_key_error(value))
+}
+
+/// Returns the error for an argument `key` that must be a string or a `Uint8Array`, but is not.
+#[cold]
+pub(crate) fn required_key_error(value: Value<'_>) -> CallError {
+    key_type_error(KeyName::Single, None, REQUIRED_KEY_TYPES, value)
 }
 
 /// Copies a key, or a part of a key, that must not be null or undefined.

@@ -1,17 +1,15 @@
 //! The option `keyFormat`, which names the serializer that turns a key into bytes, such as `long`.
-//!
-//! The core's [`KeyFormat::encode`] takes text. A JavaScript number or boolean is therefore first
-//! formatted as text, and that text is then encoded.
 
 use copartition::Error;
-use copartition::key::KeyFormat;
-use napi::ValueType;
+use copartition::key::{KeyFormat, KeyInput, KeyValue, ValueBuffer};
+use napi::{ValueType, sys};
 
 use crate::convert::error::CallError;
 use crate::convert::hint::{JSON_HINT, KeyName};
+use crate::convert::integer::MAX_SAFE_INTEGER;
 use crate::convert::options::OptionsReader;
 use crate::convert::text::{self, KeyBuffer};
-use crate::convert::value::Value;
+use crate::convert::value::{BigIntValue, Value};
 use crate::convert::{integer, key};
 
 /// Reads the option `keyFormat`. Returns `None` if it is not set.
@@ -22,6 +20,13 @@ use crate::convert::{integer, key};
 pub(crate) fn read_option(reader: &mut OptionsReader<'_>) -> Result<Option<KeyFormat>, CallError> {
     let Some(name) = reader.get(c"keyFormat", text::read_string)? else { return Ok(None) };
     Ok(Some(KeyFormat::from_option("keyFormat", &name)?))
+}
+
+/// Reads a format that JavaScript passes as its index in [`KeyFormat::ALL`].
+#[inline]
+pub(crate) fn read_index(index: Value<'_>) -> Result<KeyFormat, CallError> {
+    let format = index.as_f64()?.and_then(|index| KeyFormat::ALL.get(index as i32 as usize));
+    format.copied().ok_or(CallError::NodeApi(sys::Status::napi_invalid_arg))
 }
 
 /// Returns `format` if it can encode keys that are numbers.
@@ -43,7 +48,7 @@ pub(crate) fn require_numeric(format: Option<KeyFormat>) -> Result<KeyFormat, Er
     }
 }
 
-/// Reads a key as the text that `format` takes as its input. Returns `None` for null and undefined.
+/// Reads a key as the input of `format`. Returns `None` for null and undefined.
 ///
 /// # Errors
 ///
@@ -53,42 +58,87 @@ pub(crate) fn require_numeric(format: Option<KeyFormat>) -> Result<KeyFormat, Er
 /// # Safety
 ///
 /// No JavaScript may run until the last use of the result, which can point into a `Uint8Array`.
-pub(crate) unsafe fn read_key_text<'call>(
+pub(crate) unsafe fn read_key_input<'call>(
     value: Value<'call>,
     name: KeyName<'_>,
     format: KeyFormat,
     buffer: &'call mut KeyBuffer,
-) -> Result<Option<&'call [u8]>, CallError> {
-    let text = match value.value_type()? {
-        ValueType::Number | ValueType::BigInt if format != KeyFormat::JsonString => {
-            number_to_text(value, name, require_numeric(Some(format))?)?
-        }
-        ValueType::Boolean if format == KeyFormat::Boolean => value.coerce_to_string()?,
-        // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
-        _ => return unsafe { key::read_optional_named(value, name, Some(format), buffer) },
-    };
-    buffer.heap = text.into_bytes();
-    Ok(Some(&buffer.heap))
+) -> Result<Option<KeyInput<'call>>, CallError> {
+    let value_type = value.value_type()?;
+    if matches!(value_type, ValueType::Number | ValueType::BigInt | ValueType::Boolean)
+        && let Some(value) = read_plain_value(value, format)?
+    {
+        return Ok(Some(KeyInput::Value(value)));
+    }
+    if matches!(value_type, ValueType::Number | ValueType::BigInt)
+        && format != KeyFormat::JsonString
+    {
+        let text = number_to_text(value, name, require_numeric(Some(format))?)?;
+        return Ok(Some(KeyInput::Text(text.into_bytes().into())));
+    }
+
+    // SAFETY: no JavaScript may run while the bytes are in use, which the caller guarantees.
+    let bytes = unsafe { key::read_optional_named(value, name, Some(format), buffer) }?;
+    Ok(bytes.map(|bytes| KeyInput::from_bytes(bytes.into(), value_type == ValueType::String)))
 }
 
-/// Formats a number or a BigInt as the input text of `format`.
-///
-/// JavaScript's own formatting is the last choice, because it drops the sign of -0 and rounds large
-/// numbers.
+/// Reads a number, a BigInt or a boolean that `format` takes as it is. Returns `None` for any other
+/// value, such as a fraction for a format of integers, or a BigInt of more than 64 bits.
+#[inline(always)]
+fn read_plain_value(value: Value<'_>, format: KeyFormat) -> Result<Option<KeyValue>, CallError> {
+    if format == KeyFormat::Boolean {
+        return Ok(value.as_bool()?.map(KeyValue::Boolean));
+    }
+    if !format.takes_whole_numbers() {
+        return Ok(None);
+    }
+
+    let Some(number) = value.as_f64()? else {
+        return Ok(match value.as_bigint()? {
+            Some(BigIntValue::Int64(integer)) => Some(KeyValue::Integer(integer)),
+            _ => None,
+        });
+    };
+    if format.takes_floats() {
+        return Ok(Some(KeyValue::from_f64(number)));
+    }
+    let integer = number as i64;
+    let is_safe_integer =
+        integer as f64 == number && (-MAX_SAFE_INTEGER..=MAX_SAFE_INTEGER).contains(&integer);
+    Ok(is_safe_integer.then_some(KeyValue::Integer(integer)))
+}
+
+/// Formats a number or a BigInt that [`read_plain_value`] does not take, as JavaScript prints it.
+/// For `long`, a number that may have been rounded is an error.
 fn number_to_text(
     value: Value<'_>,
     name: KeyName<'_>,
     format: KeyFormat,
 ) -> Result<String, CallError> {
-    if let Some(number) = value.as_f64()? {
-        if format == KeyFormat::Long && number.fract() == 0.0 {
-            return Ok(integer::read_long(value, name)?.to_string());
-        }
-        if let Some(text) = format.text_of_float(number) {
-            return Ok(text);
-        }
+    if format == KeyFormat::Long && value.as_f64()?.is_some_and(|number| number.fract() == 0.0) {
+        return Ok(integer::read_long(value, name)?.to_string());
     }
     value.coerce_to_string()
+}
+
+/// Calls `consume` with the bytes of the argument `key` in `format`, or with `None` for null and
+/// undefined. A number needs no allocation.
+///
+/// # Errors
+///
+/// Fails like [`encode`], and with the errors of `consume`.
+#[inline(always)]
+pub(crate) fn with_encoded<T>(
+    key: Value<'_>,
+    format: KeyFormat,
+    consume: impl FnOnce(Option<&[u8]>) -> Result<T, CallError>,
+) -> Result<T, CallError> {
+    if let Some(value) = read_plain_value(key, format)?
+        && let Some(bytes) = format.encode_value(value, &mut ValueBuffer::default())
+    {
+        return consume(Some(bytes));
+    }
+    consume(encode(key, KeyName::Single, format, &mut KeyBuffer::new(), &mut Vec::new())?)
 }
 
 /// Reads a key, encodes it with `format` into `encoded`, and returns the encoded bytes. Returns
@@ -96,7 +146,7 @@ fn number_to_text(
 ///
 /// # Errors
 ///
-/// Fails like [`read_key_text`], and with the code `key_type` for text that is invalid in `format`.
+/// Fails like [`read_key_input`], and with the code `key_type` for a key that is invalid in `format`.
 pub(crate) fn encode<'call>(
     value: Value<'call>,
     name: KeyName<'_>,
@@ -105,11 +155,11 @@ pub(crate) fn encode<'call>(
     encoded: &'call mut Vec<u8>,
 ) -> Result<Option<&'call [u8]>, CallError> {
     encoded.clear();
-    // SAFETY: no JavaScript may run while the text is in use. Only `KeyFormat::encode` uses it, and
-    // the core cannot call JavaScript.
-    let text = unsafe { read_key_text(value, name, format, buffer) }?;
-    let Some(text) = text else { return Ok(None) };
+    // SAFETY: no JavaScript may run while the input is in use. Only `KeyFormat::encode_input` uses
+    // it, and the core cannot call JavaScript.
+    let input = unsafe { read_key_input(value, name, format, buffer) }?;
+    let Some(input) = input else { return Ok(None) };
 
-    format.encode(text, encoded)?;
+    format.encode_input(&input, encoded)?;
     Ok(Some(encoded))
 }

@@ -19,4 +19,5 @@ pub(crate) mod partition_count;
 pub(crate) mod text;
 pub(crate) mod type_error;
 pub(crate) mod typed_array;
+pub(crate) mod unassigned_topic;
 pub(crate) mod value;

@@ -64,6 +64,24 @@ impl<'env> Value<'env> {
         Ok(Some(TypedArray { kind, data: data.cast(), length, buffer, view: self }))
     }
 
+    /// Mutably borrows the elements of an array that the package's JavaScript has created for the
+    /// native module to write to.
+    ///
+    /// # Safety
+    ///
+    /// Until the last use of the result, no JavaScript may run, and nothing else may borrow the
+    /// array's memory.
+    #[inline]
+    pub(crate) unsafe fn borrow_output<T: Element>(self) -> Result<&'env mut [T], CallError> {
+        let elements = match self.as_typed_array()? {
+            // SAFETY: the borrow must be exclusive, and no JavaScript may run from `as_typed_array`
+            // to its end. None has run yet, and the caller guarantees the rest.
+            Some(array) => unsafe { array.borrow_mut::<T>() }?,
+            None => None,
+        };
+        elements.ok_or(CallError::NodeApi(sys::Status::napi_invalid_arg))
+    }
+
     /// Returns whether this `ArrayBuffer` has lost its memory, for example through a transfer to a
     /// worker thread.
     fn is_detached(self) -> Result<bool, CallError> {
@@ -220,14 +238,14 @@ impl<'env> TypedArray<'env> {
         Ok(Some(unsafe { slice::from_raw_parts(data, self.length) }.into()))
     }
 
-    /// Mutably borrows the elements of an array that was created for the result of this call.
+    /// Mutably borrows the elements of an array that was created for the native module's output.
     /// Returns `None` if they are not of type `T`, or are shared between threads.
     ///
     /// # Safety
     ///
     /// No JavaScript may run between [`Value::as_typed_array`] and the last use of the result, and
     /// nothing else may borrow the array's memory during that time.
-    pub(crate) unsafe fn borrow_mut<T: Element>(self) -> Result<Option<&'env mut [T]>, CallError> {
+    unsafe fn borrow_mut<T: Element>(self) -> Result<Option<&'env mut [T]>, CallError> {
         if !self.has_element_type::<T>() || !self.buffer.as_object().is_arraybuffer()? {
             return Ok(None);
         }

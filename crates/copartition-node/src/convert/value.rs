@@ -157,8 +157,8 @@ impl<'env> Value<'env> {
 
     /// Returns the value of a BigInt, or `None` for any other type.
     ///
-    /// This calls Node-API directly, because napi's `BigInt` would allocate for each record of a
-    /// column. No benchmark in `benches/` measures this path.
+    /// This calls Node-API directly, because napi's `BigInt` would allocate for each key.
+    #[inline]
     pub(crate) fn as_bigint(self) -> Result<Option<BigIntValue>> {
         let mut integer = 0;
         let mut fits = false;

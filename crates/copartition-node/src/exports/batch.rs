@@ -170,13 +170,8 @@ unsafe fn borrow_output<'env, T: Element>(
     output: Value<'env>,
     start: usize,
 ) -> Result<&'env mut [T], CallError> {
-    let elements = match output.as_typed_array()? {
-        // SAFETY: the borrow must be exclusive, and no JavaScript may run from `as_typed_array` to
-        // its end. None has run yet, and the caller guarantees the rest.
-        Some(array) => unsafe { array.borrow_mut::<T>() }?,
-        None => None,
-    };
-    elements
-        .and_then(|elements| elements.get_mut(start..))
-        .ok_or(CallError::NodeApi(sys::Status::napi_invalid_arg))
+    // SAFETY: the borrow must be exclusive, and no JavaScript may run during it, which the caller
+    // guarantees.
+    let elements = unsafe { output.borrow_output::<T>() }?;
+    elements.get_mut(start..).ok_or(CallError::NodeApi(sys::Status::napi_invalid_arg))
 }

@@ -11,11 +11,10 @@ use napi_derive::napi;
 
 use crate::convert::argument::{PartitionerName, argument_types};
 use crate::convert::error::{CallError, throw_on_error};
-use crate::convert::list::List;
 use crate::convert::options::read_options;
 use crate::convert::type_error::type_error;
 use crate::convert::value::Value;
-use crate::convert::{handle, integer, name};
+use crate::convert::{handle, integer, name, unassigned_topic};
 
 /// The default of the option `refreshInterval`. It equals librdkafka's default of
 /// `topic.metadata.refresh.interval.ms`.
@@ -26,25 +25,35 @@ argument_types! {
     DropInHandle(Unassigned) = handle::decode_unassigned_policy;
 }
 
+/// One validated partitioner of a drop-in.
+#[napi(object, object_from_js = false)]
+struct OpenedDropIn {
+    /// Identifies the drop-in in later native calls.
+    #[napi(ts_type = "DropInHandle")]
+    pub handle: f64,
+    /// The name of the policy for records whose key does not decide the partition.
+    pub unassigned: &'static str,
+    /// Whether `dropInDividend` cannot be used, because the digest has more than 32 bits.
+    pub needs_count: bool,
+    /// The number of milliseconds after which a partition count is fetched again.
+    pub refresh_interval: u32,
+    /// Whether the client itself places every record without a key.
+    pub leaves_null_key: bool,
+    /// The value of librdkafka's `partitioner` setting that gives the same partitions, or an empty
+    /// string if there is none.
+    pub setting: &'static str,
+}
+
 /// Validates the arguments of a drop-in partitioner. `fetchesCounts` is true for a drop-in that
 /// fetches partition counts itself, and so accepts the option `refreshInterval`.
-///
-/// Returns `[handle, unassigned, needsCount, refreshInterval, leavesNullKey, setting]`:
-///
-/// - `unassigned` names the policy for records whose key does not decide the partition.
-/// - `needsCount` is true if `dropInDividend` cannot be used, because the partitioner's digest has
-///   more than 32 bits.
-/// - `leavesNullKey` is true if the client itself places every record without a key.
-/// - `setting` is the value of librdkafka's `partitioner` setting that gives the same partitions,
-///   or an empty string if there is none.
-#[napi(catch_unwind, ts_return_type = "[DropInHandle, string, boolean, number, boolean, string]")]
-fn open_drop_in<'env>(
-    env: &'env Env,
+#[napi(catch_unwind)]
+fn open_drop_in(
+    env: Env,
     partitioner: PartitionerName,
     options: Value<'_>,
     fetches_counts: bool,
-) -> napi::Result<List<Value<'env>>> {
-    throw_on_error(*env, || {
+) -> napi::Result<OpenedDropIn> {
+    throw_on_error(env, || {
         let (unassigned, refresh_interval) = read_options(options, |reader| {
             // JavaScript reads `topics`, and calls this function for each of its partitioners.
             reader.get_value(c"topics")?;
@@ -64,14 +73,14 @@ fn open_drop_in<'env>(
         let needs_count =
             partitioner.dividend(Some(b"key")).is_err_and(|error| error.id() == ErrorId::NoHash);
 
-        Ok(List(vec![
-            Value::new(env, handle::encode_drop_in(partitioner, unassigned))?,
-            Value::new(env, drop_in.unassigned().name())?,
-            Value::new(env, needs_count)?,
-            Value::new(env, refresh_interval.unwrap_or(DEFAULT_REFRESH_INTERVAL_MS))?,
-            Value::new(env, drop_in.leaves_null_key())?,
-            Value::new(env, drop_in.librdkafka_setting().unwrap_or_default())?,
-        ]))
+        Ok(OpenedDropIn {
+            handle: handle::encode_drop_in(partitioner, unassigned),
+            unassigned: drop_in.unassigned().name(),
+            needs_count,
+            refresh_interval: refresh_interval.unwrap_or(DEFAULT_REFRESH_INTERVAL_MS),
+            leaves_null_key: drop_in.leaves_null_key(),
+            setting: drop_in.librdkafka_setting().unwrap_or_default(),
+        })
     })
 }
 
@@ -84,13 +93,16 @@ fn read_refresh_interval(value: Value<'_>, name: &str) -> Result<u32, CallError>
     Ok(integer::read_number(value, name, 1..=i32::MAX.into())? as u32)
 }
 
-/// Returns the initial state that `unassignedPartition` needs for one topic:
-/// `[counter, sticky, stickyUntil]`. `draw` is a random 32-bit integer at which a round robin
+/// Writes the initial state that `unassignedPartition` needs for one topic to `state`, a
+/// `BigUint64Array` of three elements. `draw` is a random 32-bit integer at which a round robin
 /// starts.
 #[napi(catch_unwind)]
-fn open_unassigned_topic(handle: DropInHandle, draw: f64) -> List<f64> {
-    let topic = UnassignedTopic::starting_at(handle.0, draw as i32);
-    List(vec![topic.counter.into(), topic.sticky.into(), topic.sticky_until as f64])
+fn open_unassigned_topic(state: Value<'_>, handle: DropInHandle, draw: f64) -> napi::Result<()> {
+    let initial = UnassignedTopic::starting_at(handle.0, draw as i32);
+    // SAFETY: the closure must not run JavaScript, and it only assigns a value.
+    throw_on_error(state.env, || unsafe {
+        unassigned_topic::update(state, |topic| *topic = initial)
+    })
 }
 
 /// The reason why a drop-in partitioner does not know a topic's partition count.

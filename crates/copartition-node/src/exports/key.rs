@@ -1,8 +1,8 @@
 //! The package's `key` namespace. Its functions return the bytes that a Kafka serializer writes for
 //! a value, and `candidates` goes the other way: it lists the values that given bytes could encode.
 //!
-//! The serializers are implemented in [`copartition::key`]. This file converts their arguments and
-//! copies each result into a `Buffer`.
+//! The serializers are implemented in [`copartition::key`]. This file converts their arguments,
+//! and passes each result to `node/runtime/key.cjs` as [`write_result`] describes.
 
 use copartition::Error;
 use copartition::key::{self as serializer, ByteBufferSerializer, Candidate, KeyFormat};
@@ -37,87 +37,87 @@ argument_types! {
 
 /// Returns the bytes that Java's `StringSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn string(env: &Env, text: Utf16) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::string(text.0.iter().copied()))
+fn string(output: Value<'_>, text: Utf16) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::string(text.0.iter().copied()))
 }
 
 /// Returns the bytes that Java's `IntegerSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn int(env: &Env, number: Int) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::int(number.0))
+fn int(output: Value<'_>, number: Int) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::int(number.0))
 }
 
 /// Returns the bytes that Java's `LongSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn long(env: &Env, number: Long) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::long(number.0))
+fn long(output: Value<'_>, number: Long) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::long(number.0))
 }
 
 /// Returns the bytes that Java's `ShortSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn short(env: &Env, number: Short) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::short(number.0))
+fn short(output: Value<'_>, number: Short) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::short(number.0))
 }
 
 /// Returns the bytes that Java's `FloatSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn float(env: &Env, number: Float) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::float(number.0))
+fn float(output: Value<'_>, number: Float) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::float(number.0))
 }
 
 /// Returns the bytes that Java's `DoubleSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn double(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::double(number.0))
+fn double(output: Value<'_>, number: Double) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::double(number.0))
 }
 
 /// Returns the bytes that confluent_kafka's `DoubleSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn raw_double(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
+fn raw_double(output: Value<'_>, number: Double) -> napi::Result<Value<'_>> {
     // Unlike Java's serializer in `double`, this one keeps a NaN's sign and payload. `read_double`
     // has already normalized NaN, so from JavaScript both give the same bytes.
-    BufferSlice::copy_from(env, serializer::raw_double(number.0))
+    write_result(output, serializer::raw_double(number.0))
 }
 
 /// Returns the byte that Java's `BooleanSerializer` writes.
 #[napi(catch_unwind, namespace = "key")]
-fn boolean(env: &Env, value: Bool) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::boolean(value.0))
+fn boolean(output: Value<'_>, value: Bool) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::boolean(value.0))
 }
 
 /// Returns the bytes that Java's `UUIDSerializer` writes: the UUID's 36 characters.
 #[napi(catch_unwind, namespace = "key")]
-fn uuid(env: &Env, uuid: Uuid) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::uuid(uuid.0))
+fn uuid(output: Value<'_>, uuid: Uuid) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::uuid(uuid.0))
 }
 
 /// Returns the bytes that kafkajs sends for a string key.
 #[napi(catch_unwind, namespace = "key")]
-fn kafkajs_string(env: &Env, text: Utf16) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::kafkajs_string(text.0.iter().copied()))
+fn kafkajs_string(output: Value<'_>, text: Utf16) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::kafkajs_string(text.0.iter().copied()))
 }
 
 /// Returns the bytes that kafkajs hashes for a number: the text `String(number)`.
 #[napi(catch_unwind, namespace = "key")]
-fn kafkajs_number(env: &Env, number: Double) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::kafkajs_number(number.0))
+fn kafkajs_number(output: Value<'_>, number: Double) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::kafkajs_number(number.0))
 }
 
 /// Returns the bytes of `JSON.stringify(text)`.
 #[napi(catch_unwind, namespace = "key")]
-fn json_string(env: &Env, text: KeyText) -> napi::Result<BufferSlice<'_>> {
-    BufferSlice::copy_from(env, serializer::json_string(&text.0))
+fn json_string(output: Value<'_>, text: KeyText) -> napi::Result<Value<'_>> {
+    write_result(output, serializer::json_string(&text.0))
 }
 
 /// Returns the bytes that Java's `ByteBufferSerializer` writes for a buffer that wraps `array`. The
 /// options default to `position` 0, the array's length as `limit`, and `flips` false.
 #[napi(catch_unwind, namespace = "key")]
 fn byte_buffer<'env>(
-    env: &'env Env,
+    output: Value<'env>,
     array: Value<'_>,
     options: Value<'_>,
-) -> napi::Result<BufferSlice<'env>> {
-    throw_on_error(*env, || {
+) -> napi::Result<Value<'env>> {
+    throw_on_error(output.env, || {
         let (position, limit, flips) = read_options(options, |reader| {
             let position = reader.get_value(c"position")?;
             let limit = reader.get_value(c"limit")?;
@@ -142,24 +142,28 @@ fn byte_buffer<'env>(
         let serialized = serializer::byte_buffer(&bytes, position as usize, limit as usize, kind);
         // `serialized` is never `None`, because the ranges above ensure that
         // `position <= limit <= length`.
-        Ok(BufferSlice::copy_from(env, serialized.unwrap_or_default())?)
+        Ok(write_result(output, serialized.unwrap_or_default())?)
     })
 }
 
 /// Returns the bytes that kafkajs hashes for a `Uint8Array` that is not a `Buffer`: its elements in
 /// decimal, separated by commas.
 #[napi(catch_unwind, namespace = "key", js_name = "kafkajsUint8Array")]
-fn kafkajs_uint8_array(env: Env, bytes: Value<'_>) -> napi::Result<BufferSlice<'_>> {
-    throw_on_error(env, || {
+fn kafkajs_uint8_array<'env>(output: Value<'env>, bytes: Value<'_>) -> napi::Result<Value<'env>> {
+    throw_on_error(output.env, || {
         let bytes = key::copy_uint8_array(bytes, "key", "a Uint8Array")?;
-        Ok(BufferSlice::copy_from(&env, serializer::kafkajs_uint8_array(&bytes))?)
+        Ok(write_result(output, serializer::kafkajs_uint8_array(&bytes))?)
     })
 }
 
 /// Returns `payload` in the wire format of Confluent's Schema Registry, which prefixes a schema id.
 #[napi(catch_unwind, namespace = "key")]
-fn schema_id_prefix(schema_id: SchemaId, payload: Value<'_>) -> napi::Result<BufferSlice<'_>> {
-    serialize_around(payload, "payload", |payload| {
+fn schema_id_prefix<'env>(
+    output: Value<'env>,
+    schema_id: SchemaId,
+    payload: Value<'_>,
+) -> napi::Result<Value<'env>> {
+    serialize_around(output, payload, "payload", |payload| {
         serializer::schema_id_prefix(schema_id.0, payload)
     })
 }
@@ -169,53 +173,63 @@ fn schema_id_prefix(schema_id: SchemaId, payload: Value<'_>) -> napi::Result<Buf
 /// indexes.
 #[napi(catch_unwind, namespace = "key")]
 fn schema_id_prefix_protobuf<'env>(
-    env: Env,
+    output: Value<'env>,
     schema_id: SchemaId,
     indexes: MessageIndexes,
     payload: Value<'env>,
     options: Value<'env>,
-) -> napi::Result<BufferSlice<'env>> {
-    let is_deprecated =
-        throw_on_error(env, || read_options(options, |reader| reader.get_flag(c"deprecated")))?;
+) -> napi::Result<Value<'env>> {
+    let is_deprecated = throw_on_error(output.env, || {
+        read_options(options, |reader| reader.get_flag(c"deprecated"))
+    })?;
     let serialize = if is_deprecated {
         serializer::schema_id_prefix_protobuf_deprecated
     } else {
         serializer::schema_id_prefix_protobuf
     };
-    serialize_around(payload, "payload", |payload| serialize(schema_id.0, &indexes.0, payload))
+    serialize_around(output, payload, "payload", |payload| {
+        serialize(schema_id.0, &indexes.0, payload)
+    })
 }
 
 /// Returns the value of the record header that holds a schema's GUID. Pass `indexes` only for a
 /// Protobuf schema.
 #[napi(catch_unwind, namespace = "key")]
 fn schema_id_header<'env>(
-    env: &'env Env,
+    output: Value<'env>,
     guid: Value<'_>,
     indexes: Optional<MessageIndexes>,
-) -> napi::Result<BufferSlice<'env>> {
-    let guid = throw_on_error(*env, || read_uuid(guid, "guid"))?;
+) -> napi::Result<Value<'env>> {
+    let guid = throw_on_error(output.env, || read_uuid(guid, "guid"))?;
     match indexes.0 {
-        None => BufferSlice::copy_from(env, serializer::schema_id_header(guid)),
+        None => write_result(output, serializer::schema_id_header(guid)),
         Some(indexes) => {
-            BufferSlice::copy_from(env, serializer::schema_id_header_protobuf(guid, &indexes.0))
+            write_result(output, serializer::schema_id_header_protobuf(guid, &indexes.0))
         }
     }
 }
 
 /// Returns the bytes that the `TimeWindowedSerializer` of Kafka Streams writes.
 #[napi(catch_unwind, namespace = "key")]
-fn time_windowed(inner: Value<'_>, start: WindowStart) -> napi::Result<BufferSlice<'_>> {
-    serialize_around(inner, "inner", |inner| serializer::time_windowed(inner, start.0))
+fn time_windowed<'env>(
+    output: Value<'env>,
+    inner: Value<'_>,
+    start: WindowStart,
+) -> napi::Result<Value<'env>> {
+    serialize_around(output, inner, "inner", |inner| serializer::time_windowed(inner, start.0))
 }
 
 /// Returns the bytes that the `SessionWindowedSerializer` of Kafka Streams writes.
 #[napi(catch_unwind, namespace = "key")]
-fn session_windowed(
+fn session_windowed<'env>(
+    output: Value<'env>,
     inner: Value<'_>,
     start: WindowStart,
     end: WindowEnd,
-) -> napi::Result<BufferSlice<'_>> {
-    serialize_around(inner, "inner", |inner| serializer::session_windowed(inner, start.0, end.0))
+) -> napi::Result<Value<'env>> {
+    serialize_around(output, inner, "inner", |inner| {
+        serializer::session_windowed(inner, start.0, end.0)
+    })
 }
 
 /// Lists the values for which some serializer writes exactly the bytes of `key`.
@@ -234,13 +248,34 @@ fn candidates<'env>(env: &'env Env, key: Value<'_>) -> napi::Result<List<Value<'
 /// Reads `inner`, a string or a `Uint8Array`, and returns the key that `serialize` builds around
 /// its bytes. `name` is the name of `inner` in errors.
 fn serialize_around<'env>(
-    inner: Value<'env>,
+    output: Value<'env>,
+    inner: Value<'_>,
     name: &str,
     serialize: impl FnOnce(&[u8]) -> Vec<u8>,
-) -> napi::Result<BufferSlice<'env>> {
-    throw_on_error(inner.env, || {
-        let inner_bytes = key::copy_required(inner, KeyName::Other(&name))?;
-        Ok(BufferSlice::copy_from(&inner.env, serialize(&inner_bytes))?)
+) -> napi::Result<Value<'env>> {
+    let inner_bytes =
+        throw_on_error(inner.env, || key::copy_required(inner, KeyName::Other(&name)))?;
+    write_result(output, serialize(&inner_bytes))
+}
+
+/// Copies a short key to the start of the `Uint8Array` `output`, and returns its length. Returns any
+/// other key as a new `Buffer`.
+///
+/// Node-API allocates separate memory for each `Buffer`, which takes several times as long as the
+/// rest of a call. JavaScript can take a short `Buffer` from the pool of Node.js instead.
+fn write_result(output: Value<'_>, key: impl AsRef<[u8]>) -> napi::Result<Value<'_>> {
+    let key = key.as_ref();
+    throw_on_error(output.env, || {
+        // SAFETY: the borrow must be exclusive, and no JavaScript may run during it. `key` is owned
+        // by Rust, and the borrow ends with the copy.
+        let destination = unsafe { output.borrow_output::<u8>() }?.get_mut(..key.len());
+        match destination {
+            Some(destination) if !key.is_empty() => {
+                destination.copy_from_slice(key);
+                output.new_in_same_call(key.len() as u32)
+            }
+            _ => output.new_in_same_call(BufferSlice::copy_from(&output.env, key)?),
+        }
     })
 }
 

@@ -10,7 +10,7 @@ mod assign;
 mod batch;
 mod catalogue;
 mod drop_in;
-mod formatted_key;
 mod key;
+mod key_format;
 mod partitioner;
 mod settings;

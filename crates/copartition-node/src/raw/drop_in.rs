@@ -14,12 +14,7 @@ use copartition::assign::{Partitions, UnassignedTopic};
 use crate::convert::error::CallError;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
-use crate::convert::{handle, integer, key, partition_count};
-
-// The indices in the state array that `openUnassignedTopic` returns.
-const COUNTER_INDEX: u32 = 0;
-const STICKY_INDEX: u32 = 1;
-const STICKY_UNTIL_INDEX: u32 = 2;
+use crate::convert::{handle, integer, key, partition_count, unassigned_topic};
 
 /// Returns the partition of a key, or `None` if the record is unassigned.
 #[inline]
@@ -49,19 +44,14 @@ pub(super) fn dividend([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, Cal
 
 /// Returns the partition of a topic's next unassigned record, and updates `state`.
 ///
-/// `state` is the array from `openUnassignedTopic`. `available` lists the partitions that have a
-/// leader, and is undefined if all of them have one.
+/// `state` is an array that `openUnassignedTopic` has filled. `available` lists the partitions that
+/// have a leader, and is undefined if all of them have one.
 pub(super) fn unassigned_partition(
     [state, handle, partitions, available, now_ms, draw]: [Value<'_>; 6],
 ) -> Result<Option<u32>, CallError> {
     let count = partition_count::read(partitions)?;
     let now_ms = number_or_zero(now_ms)? as u64;
     let draw = number_or_zero(draw)? as i32;
-    let mut topic = UnassignedTopic {
-        counter: number_or_zero(state.get_element(COUNTER_INDEX)?)? as u32,
-        sticky: number_or_zero(state.get_element(STICKY_INDEX)?)? as u32,
-        sticky_until: number_or_zero(state.get_element(STICKY_UNTIL_INDEX)?)? as u64,
-    };
     let available =
         available.map_elements(|id| integer::read_partition(id, "available partition", count))?;
     let partitions = match &available {
@@ -70,12 +60,12 @@ pub(super) fn unassigned_partition(
     };
 
     let policy = handle::decode_unassigned_policy(handle)?;
-    let partition = topic.partition(policy, partitions, now_ms, || draw);
-
-    state.set_element(COUNTER_INDEX, topic.counter)?;
-    state.set_element(STICKY_INDEX, topic.sticky)?;
-    state.set_element(STICKY_UNTIL_INDEX, topic.sticky_until as f64)?;
-    Ok(partition)
+    // SAFETY: the closure must not run JavaScript, and it calls only the core.
+    unsafe {
+        unassigned_topic::update(state, |topic| {
+            topic.partition(policy, partitions, now_ms, || draw)
+        })
+    }
 }
 
 /// Maps a draw to a partition, so that each partition is equally likely.

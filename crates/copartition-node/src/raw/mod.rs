@@ -12,6 +12,7 @@
 //! types, so `header.d.ts` declares them.
 
 mod drop_in;
+mod formatted;
 
 use std::ptr;
 
@@ -86,7 +87,7 @@ macro_rules! callback {
 }
 
 /// The callbacks, each with the name under which the module exports it.
-const FUNCTIONS: [(&str, Callback); 12] = [
+const FUNCTIONS: [(&str, Callback); 19] = [
     ("partition", callback!(partition)),
     ("place", callback!(partitioner_partition)),
     ("hash", callback!(partitioner_hash)),
@@ -94,6 +95,16 @@ const FUNCTIONS: [(&str, Callback); 12] = [
     ("crc32", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::crc32))),
     ("fnv1a", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::fnv1a))),
     ("kafkajsLegacy", callback!(|key: [Value<'_>; 1]| hash_with(key, hash::kafkajs_legacy))),
+    ("partitionFormatted", callback!(formatted::partition)),
+    ("placeFormatted", callback!(formatted::partitioner_partition)),
+    ("hashFormatted", callback!(formatted::partitioner_hash)),
+    ("murmur2Formatted", callback!(|key: [Value<'_>; 2]| formatted::hash_with(key, hash::murmur2))),
+    ("crc32Formatted", callback!(|key: [Value<'_>; 2]| formatted::hash_with(key, hash::crc32))),
+    ("fnv1aFormatted", callback!(|key: [Value<'_>; 2]| formatted::hash_with(key, hash::fnv1a))),
+    (
+        "kafkajsLegacyFormatted",
+        callback!(|key: [Value<'_>; 2]| formatted::hash_with(key, hash::kafkajs_legacy)),
+    ),
     ("dropInPartition", callback!(drop_in::partition)),
     ("dropInDividend", callback!(drop_in::dividend)),
     ("unassignedPartition", callback!(drop_in::unassigned_partition)),

@@ -8,11 +8,11 @@ use std::fmt::Display;
 use std::ops::RangeInclusive;
 
 use copartition::Error;
-use copartition::key::KeyFormat;
+use copartition::key::{KeyFormat, KeyInput};
 use copartition_analysis as analysis;
 use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
 use pyo3::prelude::*;
-use pyo3::types::{PyIterator, PyList, PyString};
+use pyo3::types::{PyBytes, PyIterator, PyList, PyString};
 
 use super::arrow_blocks::{ArrowBlocks, ValueKind};
 use crate::columns::key_batch::{import_columns_module, unwrap_pandas};
@@ -21,7 +21,7 @@ use crate::columns::objects::{iterate_column, iterate_keys};
 use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err, type_name};
 use crate::convert::integer::{self, Integer};
-use crate::convert::key::extract_optional_key;
+use crate::convert::key::{encode, extract_optional_key};
 use crate::convert::key_format;
 
 /// The columns of a topic's records and the format of its keys, extracted from a Python dict with
@@ -170,7 +170,13 @@ impl RecordReader {
         if is_arrow_text || key.is_instance_of::<PyString>() {
             writer.note_text_key(self.key_format);
         }
-        let key = extract_optional_key(key, self.key_format, argument)?;
+        let key = match (self.key_format, key.cast::<PyBytes>()) {
+            // The text of an Arrow column arrives as `bytes`.
+            (Some(format), Ok(text)) if is_arrow_text => {
+                Some(encode(py, &KeyInput::Text(text.as_bytes().into()), format)?.into())
+            }
+            _ => extract_optional_key(key, self.key_format, argument)?,
+        };
 
         let weight = weight.unwrap_or(1).unsigned_abs();
         writer.push(key.as_deref(), partition, weight, label, metadata);

@@ -3,24 +3,22 @@
 //! [`KeyBatch`] detects the kind of container, and yields its contents as chunks of
 //! [`copartition::Keys`], the input of the core's batch operations.
 
-use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys};
+use pyo3::intern;
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyString};
-use pyo3::{IntoPyObjectExt, intern};
+use pyo3::types::{PyList, PyTuple};
 
 use crate::columns::arrow::{ALL_ROWS, ArrayReader, ColumnType, expected_single_column};
 use crate::columns::numpy::{NumpyArray, NumpyKeys};
-use crate::columns::objects::{BLOCK_LEN, ObjectSource};
-use crate::convert::argument::Argument;
+use crate::columns::object_keys::for_each_object_block;
+use crate::columns::objects::ObjectSource;
 use crate::convert::error::{attach_and_convert_error, to_py_err};
-use crate::convert::key::{ExactKey, borrow_exact_key, extract_unencoded_key};
 use crate::convert::key_format;
 use crate::convert::text::extract_str;
 
 /// The name of the batch argument in error messages.
-const ARGUMENT_NAME: &str = "keys";
+pub(super) const ARGUMENT_NAME: &str = "keys";
 
 /// A container of keys whose elements have not been read yet.
 pub(crate) struct KeyBatch<'py> {
@@ -66,6 +64,13 @@ impl<'py> KeyBatch<'py> {
     ) -> PyResult<Self> {
         let column = column.map(|column| extract_str(column, "column")).transpose()?;
         let format = key_format::extract(key_format)?;
+
+        // Asking a list whether it is Arrow data or a NumPy array takes as long as placing 100 keys.
+        let is_plain_sequence =
+            keys.is_exact_instance_of::<PyList>() || keys.is_exact_instance_of::<PyTuple>();
+        if is_plain_sequence && column.is_none() {
+            return Self::from_iterable(keys, format);
+        }
 
         match Library::detect(keys)? {
             None => Self::from_container(keys, column, format),
@@ -123,6 +128,11 @@ impl<'py> KeyBatch<'py> {
             return Ok(Self { source, output_kind: OutputKind::NumpyArray, format });
         }
 
+        Self::from_iterable(keys, format)
+    }
+
+    /// Opens a container whose elements are Python objects.
+    fn from_iterable(keys: &Bound<'py, PyAny>, format: Option<KeyFormat>) -> PyResult<Self> {
         let source = KeySource::Objects(ObjectSource::new(ARGUMENT_NAME, keys)?);
         Ok(Self { source, output_kind: OutputKind::List, format })
     }
@@ -224,67 +234,4 @@ pub(crate) fn unwrap_pandas<'py>(
         return Err(to_py_err(py, &error));
     }
     Ok(unwrapped)
-}
-
-/// Converts Python objects to keys, and calls `consume` with each block of them.
-///
-/// `null_marker` is an object that stands for a null key in addition to `None`, such as the
-/// `na_object` of a NumPy dtype.
-fn for_each_object_block<'py>(
-    py: Python<'py>,
-    source: &ObjectSource<'py>,
-    format: Option<KeyFormat>,
-    null_marker: Option<&Bound<'_, PyAny>>,
-    mut consume: impl FnMut(&Keys<'_>) -> PyResult<()>,
-) -> PyResult<()> {
-    let argument = |row: usize| Argument::Row { column: ARGUMENT_NAME, index: row as u64 };
-    let is_null = |object: Borrowed<'_, 'py, PyAny>| {
-        object.is_none() || null_marker.is_some_and(|marker| marker.is(object))
-    };
-    let freeze = |row: usize, key: Bound<'py, PyAny>| {
-        if key.is_exact_instance_of::<PyString>() || key.is_exact_instance_of::<PyBytes>() {
-            return Ok(key);
-        }
-        extract_unencoded_key(&key, format, argument(row))?.into_bound_py_any(py)
-    };
-
-    let mut first_row = 0;
-    loop {
-        let block = source.read_block(py, first_row, freeze)?;
-
-        // Borrow the bytes of each `bytes` and `str`, and copy those of any other key.
-        let mut keys = vec![None; block.len()];
-        let mut copies = Vec::new();
-        for (row, (key, object)) in keys.iter_mut().zip(block.iter()).enumerate() {
-            *key = match borrow_exact_key(object) {
-                ExactKey::Bytes(bytes) => Some(bytes),
-                ExactKey::ExceptionSet => return Err(PyErr::fetch(py)),
-                ExactKey::OtherType if is_null(object) => None,
-                ExactKey::OtherType => {
-                    let argument = argument(first_row + row);
-                    if let Some(bytes) = extract_unencoded_key(&object, format, argument)? {
-                        copies.push((row, bytes.into_owned()));
-                    }
-                    None
-                }
-            };
-        }
-
-        // `keys` can borrow from `copies` only now that `copies` has stopped growing.
-        for (row, copy) in &copies {
-            if let Some(key) = keys.get_mut(*row) {
-                *key = Some(copy);
-            }
-        }
-
-        let mut store = KeyStore::default();
-        let encoded =
-            store.of_texts(Keys::slices(&keys), format).map_err(|error| to_py_err(py, &error))?;
-        consume(&encoded)?;
-
-        if block.len() < BLOCK_LEN {
-            return Ok(());
-        }
-        first_row += block.len();
-    }
 }

@@ -12,5 +12,6 @@ pub(crate) mod batch;
 pub(crate) mod column;
 pub(crate) mod key_batch;
 pub(crate) mod numpy;
+mod object_keys;
 pub(crate) mod objects;
 pub(crate) mod polars;

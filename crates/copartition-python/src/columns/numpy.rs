@@ -199,7 +199,7 @@ impl NumpyBuffer {
                 let width = self.buffer.item_size();
                 let len = self.buffer.shape().first().copied().unwrap_or_default();
                 let keys = Keys::fixed(self.as_slice(), width, len)?;
-                consume(&store.of_texts(keys, format)?)
+                consume(&store.of_byte_strings(keys, false, format)?)
             }
             ElementKind::SignedInteger | ElementKind::UnsignedInteger => {
                 let format = require_integer_format(format, name)?;

@@ -1,7 +1,7 @@
 //! Reads the elements of a Python list, tuple or other iterable, one block at a time.
 //!
-//! An [`ObjectBlock`] keeps its elements alive, so that [`super::key_batch`] can borrow their bytes
-//! instead of copying them.
+//! An [`ObjectBlock`] keeps its elements alive, so that [`super::object_keys`] can borrow their
+//! bytes instead of copying them.
 
 use copartition::Error;
 use pyo3::prelude::*;

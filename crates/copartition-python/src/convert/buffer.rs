@@ -50,6 +50,10 @@ pub(crate) fn copy_buffer(
     format: Option<KeyFormat>,
     expected: &str,
 ) -> PyResult<Vec<u8>> {
+    if let Ok(bytes) = key.cast_exact::<PyByteArray>() {
+        return Ok(bytes.to_vec());
+    }
+
     let py = key.py();
     // A memoryview fills in details that some objects omit, such as the strides of a ctypes array.
     let exported =
@@ -130,4 +134,10 @@ pub(crate) fn is_null_scalar(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     }
     let is_valid = value.getattr_opt("is_valid")?;
     Ok(is_valid.is_some_and(|flag| matches!(flag.extract(), Ok(false))))
+}
+
+/// Returns whether a value is one of pyarrow's string scalars, which export text as a buffer.
+pub(crate) fn is_string_scalar(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+    let class_name = value.get_type().name()?;
+    Ok(matches!(class_name.to_str()?, "StringScalar" | "LargeStringScalar" | "StringViewScalar"))
 }

@@ -1,15 +1,14 @@
 //! Converts one Python key to the bytes that a partitioner hashes.
 //!
 //! A `str` becomes its UTF-8, a bytes-like object is used unchanged, and `None` is a null key.
-//! Numbers, `bool` and `uuid.UUID` need a [`KeyFormat`], which is applied in two steps: the value
-//! is written as text (`42` becomes `"42"`), and the format encodes that text (`long` gives eight
-//! big-endian bytes).
+//! Numbers, `bool` and `uuid.UUID` need a [`KeyFormat`], which is applied in two steps: the object
+//! is converted to a [`KeyInput`], and the core encodes that (`long` gives eight big-endian bytes).
 //!
 //! | function | null key | key format |
 //! |---|---|---|
 //! | [`extract_optional_key`] | accepted | applied |
 //! | [`extract_required_key`] | rejected | applied |
-//! | [`extract_unencoded_key`] | accepted | first step only, for batches |
+//! | [`extract_key_input`] | accepted | first step only, for batches |
 //! | [`borrow_exact_key`] | left to the caller | none: the fast path for `bytes` and `str` |
 //!
 //! The `extract_` functions raise `KeyTypeError` for a value that has an unsupported type or does
@@ -18,15 +17,15 @@
 use std::borrow::Cow;
 use std::ptr;
 
-use copartition::key::KeyFormat;
+use copartition::key::{KeyFormat, KeyInput};
 use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyString};
 
 use crate::convert::argument::Argument;
-use crate::convert::buffer::{copy_buffer, is_null_scalar};
+use crate::convert::buffer::{copy_buffer, is_null_scalar, is_string_scalar};
 use crate::convert::error::to_py_err;
-use crate::convert::key_format::{accepted_types, value_to_text};
+use crate::convert::key_format::{accepted_types, extract_value};
 
 /// Returns a key's bytes, encoded with `format` if there is one, or `None` for a null key.
 #[inline]
@@ -38,13 +37,17 @@ pub(crate) fn extract_optional_key<'a>(
     let Some(format) = format else {
         return borrow_or_copy_bytes(key, None, argument);
     };
-    let Some(text) = extract_unencoded_key(key, Some(format), argument)? else {
+    let Some(input) = extract_key_input(key, format, argument)? else {
         return Ok(None);
     };
+    encode(key.py(), &input, format).map(|encoded| Some(encoded.into()))
+}
 
+/// Returns the bytes of `input` in `format`.
+pub(crate) fn encode(py: Python<'_>, input: &KeyInput<'_>, format: KeyFormat) -> PyResult<Vec<u8>> {
     let mut encoded = Vec::new();
-    format.encode(&text, &mut encoded).map_err(|error| to_py_err(key.py(), &error))?;
-    Ok(Some(encoded.into()))
+    format.encode_input(input, &mut encoded).map_err(|error| to_py_err(py, &error))?;
+    Ok(encoded)
 }
 
 /// Returns a key's bytes, encoded with `format` if there is one. A null key is a `KeyTypeError`.
@@ -69,22 +72,23 @@ pub(crate) fn extract_required_key<'a>(
     }
 }
 
-/// Returns the text that `format` will encode, such as `b"42"` for `42`, or `None` for a null key.
-/// A `str` or a bytes-like object is returned unchanged.
-///
-/// Batches use this function, and then encode a whole block of keys at once.
-pub(crate) fn extract_unencoded_key<'a>(
+/// Returns the input that `format` will encode, or `None` for a null key.
+pub(crate) fn extract_key_input<'a>(
     key: &'a Bound<'_, PyAny>,
-    format: Option<KeyFormat>,
+    format: KeyFormat,
     argument: Argument<'_>,
-) -> PyResult<Option<Cow<'a, [u8]>>> {
-    if let Some(format) = format
-        && borrow_bytes_or_str(key).is_none()
-        && let Some(text) = recover_null_scalar(key, value_to_text(key, format))?
-    {
-        return Ok(Some(text.into_bytes().into()));
+) -> PyResult<Option<KeyInput<'a>>> {
+    if let Some(bytes) = borrow_bytes_or_str(key) {
+        return Ok(Some(KeyInput::from_bytes(bytes?, key.is_instance_of::<PyString>())));
     }
-    borrow_or_copy_bytes(key, format, argument)
+    if let Some(input) = recover_null_scalar(key, extract_value(key, format))? {
+        return Ok(Some(input));
+    }
+
+    let Some(bytes) = borrow_or_copy_bytes(key, Some(format), argument)? else {
+        return Ok(None);
+    };
+    Ok(Some(KeyInput::from_bytes(bytes, is_string_scalar(key)?)))
 }
 
 /// The result of [`borrow_exact_key`].

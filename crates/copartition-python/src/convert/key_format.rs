@@ -1,18 +1,22 @@
 //! Converts the `key_format` argument, and checks which Python values a key format accepts.
 //!
 //! A [`KeyFormat`], such as `long` or `uuid`, names the serializer that turns a value into key
-//! bytes. The core encodes text, so numbers, booleans and UUIDs are first written as text here.
+//! bytes.
 
 use copartition::Error;
-use copartition::key::KeyFormat;
+use copartition::key::{KeyFormat, KeyInput, KeyValue};
 use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
-use pyo3::types::{PyFloat, PyType};
+use pyo3::types::{PyBool, PyFloat, PyInt, PyType};
+use pyo3::{ffi, intern};
 
 use crate::convert::error::input_error;
 use crate::convert::hint::{self, INTEGER_COLUMN_HINT};
 use crate::convert::integer::Integer;
 use crate::convert::text::extract_str;
+
+/// The class `uuid.UUID`, which is imported when the first key needs it.
+static UUID_CLASS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
 
 /// Looks up the key format that the optional `key_format` argument names.
 ///
@@ -31,25 +35,77 @@ fn find_by_name(argument: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
         .map_err(|error| input_error(argument.py(), &error.to_string()))
 }
 
-/// Writes a number, a `bool` or a `uuid.UUID` as the text that `format` encodes. Returns `None` if
-/// the format does not accept the value's type.
-pub(crate) fn value_to_text(
+/// Converts a number, a `bool` or a `uuid.UUID` to the input of `format`. Returns `None` if the
+/// format does not accept the value's type.
+pub(crate) fn extract_value(
     value: &Bound<'_, PyAny>,
     format: KeyFormat,
-) -> PyResult<Option<String>> {
-    if let Ok(float) = value.cast::<PyFloat>() {
-        return Ok(format.text_of_float(float.value()));
+) -> PyResult<Option<KeyInput<'static>>> {
+    if let Some(value) = read_plain_value(value.as_borrowed(), format) {
+        return Ok(Some(KeyInput::Value(value)));
     }
+
+    let from_text = |text: String| KeyInput::Text(text.into_bytes().into());
     Ok(match format {
-        KeyFormat::Boolean => value.extract::<bool>().ok().map(|flag| flag.to_string()),
-        KeyFormat::Uuid | KeyFormat::UuidBytes if is_uuid(value)? => Some(value.str()?.to_string()),
+        _ if value.is_instance_of::<PyFloat>() => None,
+        KeyFormat::Boolean => value.extract().ok().map(KeyValue::Boolean).map(KeyInput::Value),
+        // A subclass may override `__str__`.
+        KeyFormat::Uuid | KeyFormat::UuidBytes if is_uuid(value)? => {
+            Some(from_text(value.str()?.to_string()))
+        }
         _ if format.takes_whole_numbers() => match Integer::from_py(value)? {
-            Integer::I64(number) => Some(number.to_string()),
-            Integer::TooLarge(digits) => Some(digits),
+            Integer::I64(number) => Some(KeyInput::Value(KeyValue::Integer(number))),
+            Integer::TooLarge(digits) => Some(from_text(digits)),
             Integer::WrongType(_) => None,
         },
         _ => None,
     })
+}
+
+/// Reads an `int`, a `float`, a `bool` or a `uuid.UUID` that `format` accepts, without calling a
+/// method of the object. Returns `None` for any other object, and never raises.
+#[inline]
+pub(crate) fn read_plain_value(
+    value: Borrowed<'_, '_, PyAny>,
+    format: KeyFormat,
+) -> Option<KeyValue> {
+    if format.takes_whole_numbers()
+        && let Some(number) = read_exact_integer(value)
+    {
+        return Some(KeyValue::Integer(number));
+    }
+    match format {
+        KeyFormat::Uuid | KeyFormat::UuidBytes => read_exact_uuid(value).map(KeyValue::Uuid),
+        KeyFormat::Boolean => Some(KeyValue::Boolean(value.cast::<PyBool>().ok()?.is_true())),
+        _ if format.takes_floats() => {
+            Some(KeyValue::from_f64(value.cast::<PyFloat>().ok()?.value()))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the value of an object whose type is exactly `int`, if it fits into an `i64`.
+#[inline]
+pub(crate) fn read_exact_integer(value: Borrowed<'_, '_, PyAny>) -> Option<i64> {
+    if !value.is_exact_instance_of::<PyInt>() {
+        return None;
+    }
+    let mut overflow = 0;
+    // SAFETY: the function needs a live object, which `Borrowed` guarantees. It sets no exception
+    // for an `int`, and the type was checked above.
+    let number = unsafe { ffi::PyLong_AsLongLongAndOverflow(value.as_ptr(), &raw mut overflow) };
+    (overflow == 0).then_some(number)
+}
+
+/// Returns the 16 bytes of an object whose type is exactly `uuid.UUID`, once [`is_uuid`] has
+/// imported that class. Its `str()` and `bytes` are written in Python, and take longer than `int`.
+fn read_exact_uuid(value: Borrowed<'_, '_, PyAny>) -> Option<[u8; 16]> {
+    let py = value.py();
+    if !value.is_exact_instance(UUID_CLASS.get(py)?.bind(py)) {
+        return None;
+    }
+    let number: u128 = value.getattr(intern!(py, "int")).ok()?.extract().ok()?;
+    Some(number.to_be_bytes())
 }
 
 /// Lists the Python types that a key may have with this format, for an error message.
@@ -67,8 +123,7 @@ pub(crate) fn accepted_types(format: Option<KeyFormat>) -> &'static str {
 
 /// Returns whether an object is a `uuid.UUID`.
 pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
-    static UUID: PyOnceLock<Py<PyType>> = PyOnceLock::new();
-    value.is_instance(UUID.import(value.py(), "uuid", "UUID")?)
+    value.is_instance(UUID_CLASS.import(value.py(), "uuid", "UUID")?)
 }
 
 /// Returns the format with which to encode the integer column `name`.

@@ -3,9 +3,9 @@
 //!
 //! pyo3's argument handling takes longer than hashing a short key. So when the module is loaded,
 //! [`install`] replaces each of them with a plain C function, [`trampoline`]. That function
-//! computes the result itself if the arguments are exactly `bytes`, `str` and `int`. For every
-//! other call, and for every error, it calls the *fallback*: the function that pyo3 generated from
-//! [`crate::exports::partitioner`] or [`crate::exports::hash`].
+//! computes the result itself if the arguments have the usual types, such as `bytes`, `str`, `int`
+//! and `uuid.UUID`. For every other call, and for every error, it calls the *fallback*: the function
+//! that pyo3 generated from [`crate::exports::partitioner`] or [`crate::exports::hash`].
 //!
 //! The benchmark is `benches/single.py` (`cargo xtask bench single`), which compares the calls
 //! with a hand-written C extension and with other libraries. See "one key in Python" in
@@ -17,13 +17,16 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::OnceLock;
 use std::{mem, ptr, slice};
 
+use copartition::key::{KeyFormat, ValueBuffer};
 use copartition::{PartitionCount, Placement, hash};
 use pyo3::exceptions::PyImportError;
 use pyo3::ffi::{self, Py_ssize_t, PyCFunctionFastWithKeywords, PyObject};
 use pyo3::intern;
 use pyo3::prelude::*;
+use pyo3::types::{PyByteArray, PyString};
 
 use crate::convert::key::{ExactKey, borrow_exact_key};
+use crate::convert::key_format::read_plain_value;
 use crate::exports::partitioner::Partitioner;
 use crate::raw::name_cache;
 
@@ -116,6 +119,28 @@ struct CallArguments<'a, 'py> {
     keyword_names: *mut PyObject,
 }
 
+impl CallArguments<'_, '_> {
+    /// Returns the key and the `key_format` of a call that has one positional argument and no other
+    /// keyword.
+    ///
+    /// # Safety
+    ///
+    /// These must be the arguments of the current call.
+    #[inline]
+    unsafe fn key_and_format(&self) -> Option<(*mut PyObject, Option<*mut PyObject>)> {
+        match (self.values, self.positional_count) {
+            (&[key], 1) => Some((key, None)),
+            (&[key, format], 1) => {
+                // SAFETY: `keyword_names` must be a tuple with this index. The calling convention
+                // gives it a name for each value after the positional ones.
+                let keyword = unsafe { ffi::PyTuple_GetItem(self.keyword_names, 0) };
+                (keyword == intern!(self.py, "key_format").as_ptr()).then_some((key, Some(format)))
+            }
+            _ => None,
+        }
+    }
+}
+
 /// A Python function or method that has a fast path.
 trait FastPath {
     /// The name of the function in Python.
@@ -133,7 +158,7 @@ trait FastPath {
     unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32>;
 }
 
-/// The fast path of `Partitioner.partition(key)`.
+/// The fast path of `Partitioner.partition(key, key_format=...)`.
 struct PartitionMethod;
 
 impl FastPath for PartitionMethod {
@@ -146,20 +171,20 @@ impl FastPath for PartitionMethod {
 
     #[inline]
     unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
-        // Only a call with one positional argument and no keywords takes the fast path.
-        let (&[key], 1) = (call.values, call.positional_count) else { return None };
-
-        // SAFETY: the receiver and the key must be alive, which Python guarantees during the call.
-        // The receiver must be a `Partitioner`, which the method descriptor has checked.
+        // SAFETY: the caller guarantees that these are the arguments of the current call, during
+        // which Python keeps them and the receiver alive. The receiver must be a `Partitioner`,
+        // which the method descriptor has checked.
         unsafe {
+            let (key, format) = call.key_and_format()?;
             let this = Borrowed::from_ptr(call.py, call.receiver).cast_unchecked::<Partitioner>();
             let this = this.get();
-            keyed_partition(this.partitioner, borrow_bytes(call.py, key)?, this.partition_count)
+            keyed_partition(call.py, this.partitioner, key, format, this.partition_count)
         }
     }
 }
 
-/// The fast path of `partition(key, partitions, partitioner)`. Each argument may be a keyword.
+/// The fast path of `partition(key, partitions, partitioner, key_format=...)`. Each argument may be
+/// a keyword.
 struct PartitionFunction;
 
 impl FastPath for PartitionFunction {
@@ -174,8 +199,13 @@ impl FastPath for PartitionFunction {
     unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
         let py = call.py;
 
-        // Match the arguments to the parameters `key`, `partitions` and `partitioner`.
-        let mut parameters = [None; 3];
+        // The fourth parameter, `key_format`, must be a keyword.
+        if call.positional_count > 3 {
+            return None;
+        }
+
+        // Match the arguments to the parameters.
+        let mut parameters = [None; 4];
         for (index, &value) in call.values.iter().enumerate() {
             let position = match index.checked_sub(call.positional_count) {
                 None => index,
@@ -192,7 +222,7 @@ impl FastPath for PartitionFunction {
                 return None;
             }
         }
-        let [Some(key), Some(partitions), name] = parameters else { return None };
+        let [Some(key), Some(partitions), name, format] = parameters else { return None };
 
         // SAFETY: the arguments must be alive, which Python guarantees during the call. Each one is
         // read only after its type has been checked, here or in `borrow_bytes`.
@@ -210,7 +240,7 @@ impl FastPath for PartitionFunction {
             let count = ffi::PyLong_AsLongAndOverflow(partitions, &mut 0);
             let count = PartitionCount::new(count.try_into().ok()?)?;
 
-            keyed_partition(name_cache::get(name)?, borrow_bytes(py, key)?, count)
+            keyed_partition(py, name_cache::get(name)?, key, format, count)
         }
     }
 }
@@ -230,9 +260,16 @@ macro_rules! hash_fast_path {
 
             #[inline]
             unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
-                let (&[data], 1) = (call.values, call.positional_count) else { return None };
-                // SAFETY: the argument must be alive, which Python guarantees during the call.
-                unsafe { borrow_bytes(call.py, data) }.map(hash::$function)
+                // SAFETY: the caller guarantees that these are the arguments of the current call,
+                // during which Python keeps them alive.
+                unsafe {
+                    let (data, format) = call.key_and_format()?;
+                    let format = match format {
+                        Some(name) => Some(find_key_format(call.py, name)?),
+                        None => None,
+                    };
+                    with_key_bytes(call.py, data, format, |bytes| Some(hash::$function(bytes)))
+                }
             }
         }
     };
@@ -249,7 +286,12 @@ hash_fast_path!(KafkajsLegacyFunction, kafkajs_legacy);
 /// built at run time may not be found, and its call then uses the fallback.
 #[inline]
 fn parameter_position(py: Python<'_>, keyword: *mut PyObject) -> Option<usize> {
-    let names = [intern!(py, "key"), intern!(py, "partitions"), intern!(py, "partitioner")];
+    let names = [
+        intern!(py, "key"),
+        intern!(py, "partitions"),
+        intern!(py, "partitioner"),
+        intern!(py, "key_format"),
+    ];
     names.iter().position(|name| name.as_ptr() == keyword)
 }
 
@@ -275,17 +317,97 @@ unsafe fn borrow_bytes<'a>(py: Python<'a>, object: *mut PyObject) -> Option<&'a 
     }
 }
 
-/// Returns a key's partition, or `None` if the partitioner refuses the key or leaves it unassigned.
-#[inline]
-fn keyed_partition(
+/// Returns a key's partition, or `None` if the fallback must handle the key. That includes a key
+/// that the partitioner refuses or leaves unassigned. `format` is the argument `key_format`.
+///
+/// # Safety
+///
+/// `key` and `format` must be alive.
+#[inline(always)]
+unsafe fn keyed_partition(
+    py: Python<'_>,
     partitioner: &copartition::Partitioner,
-    key: &[u8],
+    key: *mut PyObject,
+    format: Option<*mut PyObject>,
     partition_count: PartitionCount,
 ) -> Option<u32> {
-    match partitioner.place(Some(key), partition_count) {
+    let place = |bytes: &[u8]| match partitioner.place(Some(bytes), partition_count) {
         Placement::Partition(partition) => Some(partition),
         _ => None,
+    };
+    // SAFETY: both objects must be alive, which the caller guarantees.
+    unsafe {
+        let Some(name) = format else { return with_key_bytes(py, key, None, place) };
+        let format = find_key_format(py, name)?;
+        with_key_bytes(py, key, Some(format), place)
     }
+}
+
+/// Returns the key format that an object names, if its type is exactly `str`.
+///
+/// # Safety
+///
+/// `name` must be alive.
+#[inline]
+unsafe fn find_key_format(py: Python<'_>, name: *mut PyObject) -> Option<KeyFormat> {
+    // SAFETY: both calls need a live object, which the caller guarantees.
+    let name = unsafe {
+        if ffi::PyUnicode_CheckExact(name) == 0 {
+            return None;
+        }
+        borrow_bytes(py, name)?
+    };
+    KeyFormat::ALL.into_iter().find(|format| format.name().as_bytes() == name)
+}
+
+/// Calls `consume` with a key's bytes in `format`. Returns `None` for a key of an unusual type, and
+/// for an invalid one.
+///
+/// # Safety
+///
+/// `key` must be alive.
+#[inline(always)]
+unsafe fn with_key_bytes(
+    py: Python<'_>,
+    key: *mut PyObject,
+    format: Option<KeyFormat>,
+    consume: impl FnOnce(&[u8]) -> Option<u32>,
+) -> Option<u32> {
+    // SAFETY: the object must outlive both borrows, which the caller guarantees.
+    unsafe {
+        if format.is_none()
+            && let Some(bytes) = borrow_bytes(py, key)
+        {
+            return consume(bytes);
+        }
+        with_converted_key(Borrowed::from_ptr(py, key), format, consume)
+    }
+}
+
+/// The part of [`with_key_bytes`] for keys whose bytes cannot be borrowed. It is not inlined, so
+/// that it does not slow down the others.
+#[inline(never)]
+fn with_converted_key(
+    key: Borrowed<'_, '_, PyAny>,
+    format: Option<KeyFormat>,
+    consume: impl FnOnce(&[u8]) -> Option<u32>,
+) -> Option<u32> {
+    let Some(format) = format else {
+        // Another thread could change a `bytearray`, so it is copied.
+        return consume(&key.cast_exact::<PyByteArray>().ok()?.to_vec());
+    };
+    if let Some(value) = read_plain_value(key, format) {
+        return consume(format.encode_value(value, &mut ValueBuffer::default())?);
+    }
+    if !key.is_exact_instance_of::<PyString>() {
+        return None;
+    }
+
+    // SAFETY: the object must outlive the borrow, and `key` keeps it alive.
+    let text = unsafe { borrow_bytes(key.py(), key.as_ptr()) }?;
+    let mut encoded = Vec::new();
+    format.encode(text, &mut encoded).ok()?;
+    consume(&encoded)
 }
 
 /// Stores `fallback` for `T`, and returns a method definition for `T`'s [`trampoline`] that has the

@@ -9,7 +9,7 @@ mod integers;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use crate::key::{KeyFormat, uuid};
+use crate::key::{KeyFormat, KeyInput, KeyValue, uuid};
 use crate::{Error, Keys, Validity};
 
 pub use integers::Integers;
@@ -22,7 +22,7 @@ const UUID_TEXT_LEN: usize = 36;
 /// invalid in the key format.
 ///
 /// Use a new store for each column, and fill it either with one `of_` method or with
-/// [`push`](Self::push). The methods share buffers and do not clear them.
+/// the `push` methods. The methods share buffers and do not clear them.
 #[derive(Default)]
 pub struct KeyStore {
     /// The bytes of all keys, concatenated.
@@ -46,20 +46,23 @@ impl KeyStore {
         Self { first_row: Some(first_row), ..Self::default() }
     }
 
-    /// Converts a column of text to keys according to `format`. If `format` is `None` or `utf8`,
-    /// the text is returned unchanged.
-    pub fn of_texts<'a>(
+    /// Converts a column of text, or of binary values if `is_text` is false, to keys according to
+    /// `format`. If `format` is `None` or `utf8`, the column is returned unchanged.
+    pub fn of_byte_strings<'a>(
         &'a mut self,
-        texts: Keys<'a>,
+        values: Keys<'a>,
+        is_text: bool,
         format: Option<KeyFormat>,
     ) -> Result<Keys<'a>, Error> {
         let format = format.unwrap_or(KeyFormat::Utf8);
         if format == KeyFormat::Utf8 {
-            return Ok(texts);
+            return Ok(values);
         }
 
-        for row in 0..texts.len() {
-            self.push(texts.get(row).as_deref(), format)?;
+        for row in 0..values.len() {
+            let value = values.get(row);
+            let input = value.as_deref().map(|bytes| KeyInput::from_bytes(bytes.into(), is_text));
+            self.push(input.as_ref(), format)?;
         }
         self.keys()
     }
@@ -87,11 +90,9 @@ impl KeyStore {
                 Keys::longs(&self.longs)
             }
             _ => {
-                // All other formats parse the number's decimal text.
                 for row in 0..numbers.len() {
                     let number = if is_valid(validity, row) { numbers.get(row) } else { None };
-                    let text = number.map(|number| number.to_string().into_bytes());
-                    self.push(text.as_deref(), format)?;
+                    self.push(number.map(integer_to_input).as_ref(), format)?;
                 }
                 return self.keys();
             }
@@ -114,18 +115,29 @@ impl KeyStore {
         Keys::fixed(&[], 0, len)?.with_validity(Validity::new(&self.validity, 0, len)?)
     }
 
-    /// Converts `text` according to `format` and appends the key. `None` appends a null key.
+    /// Converts `input` according to `format` and appends the key. `None` appends a null key.
     #[inline]
-    pub fn push(&mut self, text: Option<&[u8]>, format: KeyFormat) -> Result<(), Error> {
-        let row = self.rows();
-        match text {
-            Some(text) if format == KeyFormat::Utf8 => self.bytes.extend_from_slice(text),
-            Some(text) => format
-                .encode(text, &mut self.bytes)
-                .map_err(|error| add_row_number(error, self.first_row, row))?,
-            None => {}
+    pub fn push(&mut self, input: Option<&KeyInput<'_>>, format: KeyFormat) -> Result<(), Error> {
+        if let Some(input) = input {
+            format
+                .encode_input(input, &mut self.bytes)
+                .map_err(|error| add_row_number(error, self.first_row, self.rows()))?;
         }
+        self.end_key(input.is_some());
+        Ok(())
+    }
 
+    /// Appends a key that needs no conversion. `None` appends a null key.
+    #[inline]
+    pub fn push_encoded(&mut self, key: Option<&[u8]>) {
+        self.bytes.extend_from_slice(key.unwrap_or_default());
+        self.end_key(key.is_some());
+    }
+
+    /// Completes the key whose bytes have just been appended to `bytes`.
+    #[inline]
+    fn end_key(&mut self, is_valid: bool) {
+        let row = self.rows();
         if row == 0 {
             self.offsets.push(0);
         }
@@ -135,10 +147,9 @@ impl KeyStore {
             self.validity.push(0);
         }
         if let Some(byte) = self.validity.last_mut() {
-            *byte |= u8::from(text.is_some()) << (row % 8);
+            *byte |= u8::from(is_valid) << (row % 8);
         }
         self.offsets.push(self.bytes.len() as i64);
-        Ok(())
     }
 
     /// Returns the number of appended keys, including null keys.
@@ -191,6 +202,14 @@ pub fn reserve<T>(len: usize) -> Result<Vec<T>, Error> {
     let reserved = values.try_reserve_exact(len);
     reserved.map_err(|_| Error::column(format_args!("{len} rows do not fit into memory")))?;
     Ok(values)
+}
+
+/// Converts an element of [`Integers`]. A `u64` above the range of `i64` becomes its decimal text.
+fn integer_to_input(number: i128) -> KeyInput<'static> {
+    match i64::try_from(number) {
+        Ok(number) => KeyInput::Value(KeyValue::Integer(number)),
+        Err(_) => KeyInput::Text(number.to_string().into_bytes().into()),
+    }
 }
 
 /// Adds the row number `first_row + row` to `error`, unless `first_row` is `None`.

@@ -7,9 +7,8 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::{
-    boolean, double, float, float_of, int, json_string, kafkajs_number, long, short, uuid,
-};
+use super::java::{UUID_DIGIT_PAIRS, UUID_HYPHENS};
+use super::{KeyInput, KeyValue, ValueBuffer, float_of, json_string};
 use crate::Error;
 #[cfg(doc)]
 use crate::ErrorId;
@@ -138,6 +137,12 @@ impl KeyFormat {
         )
     }
 
+    /// Returns whether a floating-point number is a valid key in this format.
+    #[doc(hidden)]
+    pub const fn takes_floats(self) -> bool {
+        matches!(self, Self::Float | Self::Double | Self::KafkajsNumber)
+    }
+
     /// Returns text that [`encode`](Self::encode) parses back to exactly `number`, or `None` if
     /// this is not a floating-point format. For `float`, the number is first rounded to 32 bits, as
     /// in Java.
@@ -188,21 +193,49 @@ impl KeyFormat {
             }
             Self::Hex => decode_hex(text, key),
             Self::Base64 => decode_base64(text, key),
-            Self::Int => parse_value(text).map(|number| key.extend(int(number))),
-            Self::Long => parse_value(text).map(|number| key.extend(long(number))),
-            Self::Uuid => parse_uuid(text).map(|bytes| key.extend(uuid(bytes))),
-            Self::UuidBytes => parse_uuid(text).map(|bytes| key.extend(bytes)),
-            Self::Short => parse_value(text).map(|number| key.extend(short(number))),
-            Self::Float => parse_float::<f32>(text).map(|number| key.extend(float(number))),
-            Self::Double => parse_float::<f64>(text).map(|number| key.extend(double(number))),
-            Self::Boolean => parse_value(text).map(|flag| key.extend(boolean(flag))),
             Self::JsonString => core::str::from_utf8(text)
                 .ok()
                 .map(|text| key.extend(json_string(text).into_bytes())),
-            Self::KafkajsNumber => parse_float::<f64>(text)
-                .map(|number| key.extend(kafkajs_number(number).into_bytes())),
+            _ => self.parse(text).and_then(|value| {
+                key.extend_from_slice(self.encode_value(value, &mut ValueBuffer::default())?);
+                Some(())
+            }),
         };
         encoded.ok_or_else(|| self.invalid_text_error(text))
+    }
+
+    /// Converts a key that a program has passed to a library, and appends its bytes to `key`.
+    ///
+    /// # Errors
+    ///
+    /// Fails with [`ErrorId::KeyType`] if `input` is invalid in this format.
+    #[doc(hidden)]
+    pub fn encode_input(self, input: &KeyInput<'_>, key: &mut Vec<u8>) -> Result<(), Error> {
+        match input {
+            KeyInput::Text(text) | KeyInput::Binary(text) => self.encode(text, key),
+            KeyInput::Value(value) => self.append_value(*value, key),
+        }
+    }
+
+    /// Appends the bytes of `value` to `key`, or fails if this format rejects it.
+    fn append_value(self, value: KeyValue, key: &mut Vec<u8>) -> Result<(), Error> {
+        let mut buffer = ValueBuffer::default();
+        let bytes = self.encode_value(value, &mut buffer);
+        key.extend_from_slice(bytes.ok_or_else(|| self.invalid_value_error(value))?);
+        Ok(())
+    }
+
+    /// Parses `text` as the number, boolean or UUID that this format takes. Returns `None` if it is
+    /// invalid, or if the format takes no such value.
+    fn parse(self, text: &[u8]) -> Option<KeyValue> {
+        match self {
+            Self::Int | Self::Long | Self::Short => parse_value(text).map(KeyValue::Integer),
+            Self::Float => parse_float::<f32>(text).map(|number| KeyValue::Float(widen(number))),
+            Self::Double | Self::KafkajsNumber => parse_float(text).map(KeyValue::Float),
+            Self::Boolean => parse_value(text).map(KeyValue::Boolean),
+            Self::Uuid | Self::UuidBytes => parse_uuid(text).map(KeyValue::Uuid),
+            Self::Utf8 | Self::Hex | Self::Base64 | Self::JsonString => None,
+        }
     }
 
     /// Creates the error for `text` that is invalid in this format.
@@ -248,6 +281,12 @@ fn parse_float<N: core::str::FromStr + Into<f64> + Copy>(text: &[u8]) -> Option<
     if has_digits && widened.is_infinite() { None } else { Some(number) }
 }
 
+/// Converts an `f32` to the `f64` that [`float_of`] converts back to it. A plain conversion need not
+/// keep the sign of a NaN.
+fn widen(number: f32) -> f64 {
+    f64::from(number).copysign(if number.is_sign_negative() { -1.0 } else { 1.0 })
+}
+
 /// Appends the bytes that the hexadecimal `text` encodes to `key`. Returns `None` if it is invalid.
 fn decode_hex(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
     let (pairs, remainder) = text.as_chunks::<2>();
@@ -260,13 +299,22 @@ fn decode_hex(text: &[u8], key: &mut Vec<u8>) -> Option<()> {
     Some(())
 }
 
+/// Returns the value of a hexadecimal digit. It uses a table, because a CPU cannot predict whether
+/// a random digit is a letter.
 fn hex_digit(digit: u8) -> Option<u8> {
-    match digit {
-        b'0'..=b'9' => Some(digit - b'0'),
-        b'a'..=b'f' => Some(digit - b'a' + 10),
-        b'A'..=b'F' => Some(digit - b'A' + 10),
-        _ => None,
-    }
+    #[expect(clippy::indexing_slicing, reason = "the compiler evaluates the table")]
+    static VALUES: [Option<u8>; 256] = {
+        let mut values = [None; 256];
+        let mut digit = 0;
+        while digit < values.len() {
+            if let Some(value) = (digit as u8 as char).to_digit(16) {
+                values[digit] = Some(value as u8);
+            }
+            digit += 1;
+        }
+        values
+    };
+    *VALUES.get(usize::from(digit))?
 }
 
 /// Appends the bytes that the padded base64 `text` encodes to `key`. Returns `None` if it is
@@ -311,17 +359,14 @@ fn base64_digit(digit: u8) -> Option<u8> {
 
 /// Parses the 36-character form of a UUID, in upper or lower case, to its 16 bytes.
 pub(super) fn parse_uuid(text: &[u8]) -> Option<[u8; 16]> {
-    let mut bytes = Vec::with_capacity(16);
-    let mut groups = text.split(|byte| *byte == b'-');
-    for expected_len in [8, 4, 4, 4, 12] {
-        let group = groups.next()?;
-        if group.len() != expected_len {
-            return None;
-        }
-        decode_hex(group, &mut bytes)?;
-    }
-    if groups.next().is_some() {
+    let text: &[u8; 36] = text.try_into().ok()?;
+    if UUID_HYPHENS.iter().any(|&index| text.get(index) != Some(&b'-')) {
         return None;
     }
-    bytes.try_into().ok()
+
+    let mut bytes = [0; 16];
+    for (byte, index) in bytes.iter_mut().zip(UUID_DIGIT_PAIRS) {
+        *byte = hex_digit(*text.get(index)?)? << 4 | hex_digit(*text.get(index + 1)?)?;
+    }
+    Some(bytes)
 }

@@ -164,17 +164,22 @@ pub const fn boolean(value: bool) -> [u8; 1] {
 /// assert_eq!(&copartition::key::uuid(uuid), b"123e4567-e89b-12d3-a456-426614174000");
 /// ```
 pub fn uuid(uuid: [u8; 16]) -> [u8; 36] {
-    let mut digits =
-        uuid.into_iter().flat_map(|byte| [byte >> 4, byte & 15]).map(|digit| match digit {
-            0..10 => b'0' + digit,
-            _ => b'a' + digit - 10,
-        });
-    // Hyphens separate the groups of 8, 4, 4, 4 and 12 digits.
-    core::array::from_fn(|index| match index {
-        8 | 13 | 18 | 23 => b'-',
-        _ => digits.next().unwrap_or_default(),
-    })
+    let to_digit = |value: u8| b"0123456789abcdef".get(usize::from(value)).copied().unwrap_or(0);
+    let mut text = [b'-'; 36];
+    for (byte, index) in uuid.into_iter().zip(UUID_DIGIT_PAIRS) {
+        if let Some(pair) = text.get_mut(index..index + 2) {
+            pair.copy_from_slice(&[to_digit(byte >> 4), to_digit(byte & 15)]);
+        }
+    }
+    text
 }
+
+/// The indices of the hyphens in a UUID's text. They separate groups of 8, 4, 4, 4 and 12 digits.
+pub(super) const UUID_HYPHENS: [usize; 4] = [8, 13, 18, 23];
+
+/// For each byte of a UUID, the index of its first digit in the UUID's text.
+pub(super) const UUID_DIGIT_PAIRS: [usize; 16] =
+    [0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34];
 
 /// The two behaviours of Java's `ByteBufferSerializer`, which send different parts of a buffer. The
 /// behaviour changed in kafka-clients 3.4.0, and the change was later reverted.

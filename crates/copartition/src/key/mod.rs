@@ -21,15 +21,19 @@
 mod arrow_extension;
 mod candidate;
 mod format;
+mod input;
 mod java;
 mod javascript;
 mod schema_id;
+mod value;
 mod windowed;
 
 #[doc(hidden)]
 pub use arrow_extension::ArrowExtension;
 pub use candidate::{Candidate, candidates};
 pub use format::KeyFormat;
+#[doc(hidden)]
+pub use input::KeyInput;
 pub use java::{
     ByteBufferSerializer, boolean, byte_buffer, double, float, float_of, int, long, raw_double,
     short, string, uuid,
@@ -39,4 +43,6 @@ pub use schema_id::{
     schema_id_header, schema_id_header_protobuf, schema_id_prefix, schema_id_prefix_bytes,
     schema_id_prefix_protobuf, schema_id_prefix_protobuf_deprecated,
 };
+#[doc(hidden)]
+pub use value::{KeyValue, ValueBuffer};
 pub use windowed::{session_windowed, time_windowed};

@@ -63,7 +63,6 @@ pub(crate) struct ColumnType {
     /// The column's position, if the arrays are tables.
     pub(super) table_position: Option<TablePosition>,
     /// Whether the keys are text, as those of strings and UUIDs are, and not bytes or integers.
-    #[cfg_attr(not(feature = "analysis"), expect(dead_code, reason = "only topic analysis asks"))]
     pub(crate) is_text: bool,
 }
 

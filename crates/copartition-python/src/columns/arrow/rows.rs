@@ -59,7 +59,7 @@ impl ColumnType {
             return consume(&Keys::slices(&[]));
         }
         let Some(dictionary_layout) = self.dictionary else {
-            return column.with_keys(format, name, consume);
+            return column.with_keys(self.is_text, format, name, consume);
         };
 
         // SAFETY: the dictionary must have this layout, which was read from the array's schema.
@@ -75,7 +75,7 @@ impl ColumnType {
                 .map(|(_, &index)| index as usize);
             dictionary = dictionary.keep_only(used_indices)?;
         }
-        dictionary.with_keys(format, name, |values| {
+        dictionary.with_keys(self.is_text, format, name, |values| {
             consume(&Keys::dictionary(&indices, values, validity)?)
         })
     }
@@ -340,9 +340,11 @@ impl<'a> ArraySlice<'a> {
         self.validity.as_ref().is_some_and(|validity| validity.is_null(row))
     }
 
-    /// Calls `consume` with the slice's own values as keys, encoded with `format`.
+    /// Calls `consume` with the slice's own values as keys, encoded with `format`. `is_text` is
+    /// [`ColumnType::is_text`].
     fn with_keys<R>(
         &self,
+        is_text: bool,
         format: Option<KeyFormat>,
         name: &str,
         consume: impl FnOnce(&Keys<'_>) -> Result<R, Error>,
@@ -403,7 +405,7 @@ impl<'a> ArraySlice<'a> {
                 }
             }
         };
-        consume(&store.of_texts(keys, format)?)
+        consume(&store.of_byte_strings(keys, is_text, format)?)
     }
 
     /// Returns the data buffers that views point into.
