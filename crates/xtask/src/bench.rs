@@ -27,7 +27,8 @@ use crate::{node, npm, tools};
 /// A benchmark that can be selected on the command line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Benchmark {
-    /// One key per call, in Rust, C, Python and Node.js.
+    /// One key per call, in Rust, C, Python and Node.js. The last two also with key formats, and
+    /// with ten keys per call.
     Single,
     /// Columns of keys in Rust, with every kernel that this CPU supports.
     Batches,
@@ -91,6 +92,12 @@ impl Benchmark {
                 Section::new("Rust and C", Some(C), time_single_keys),
                 Section::new("Python", Some(Python), |ws| time_python(ws, "benches/single.py")),
                 Section::new("Node.js", Some(Node), |ws| time_node(ws, "benches/single.mjs")),
+                Section::new("Key formats in Python", None, |ws| {
+                    time_python(ws, "benches/formats.py")
+                }),
+                Section::new("Key formats in Node.js", None, |ws| {
+                    time_node(ws, "benches/formats.mjs")
+                }),
             ],
             Self::Batches => vec![
                 Section::new("Rust and C", None, |ws| time_rust(ws, "bench-batches", &[])),
