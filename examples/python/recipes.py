@@ -39,7 +39,9 @@ def read_key(servers: str, topic: str, key: str | bytes) -> Iterator[Message]:
     """Yields the key's records, oldest first. It joins no group, and commits no offset."""
     key = key.encode() if isinstance(key, str) else key
     conf = {"bootstrap.servers": servers, "group.id": "read-key", "enable.auto.commit": False}
-    with closing(Consumer(conf | {"enable.partition.eof": True})) as consumer:
+    # By default, the fetch that finds the end of the partition waits 500 ms for more records.
+    conf |= {"enable.partition.eof": True, "fetch.wait.max.ms": 10}
+    with closing(Consumer(conf)) as consumer:
         count = count_partitions(consumer, topic)
         partition = copartition.partition(key, count, "java")
         if partition is None:
