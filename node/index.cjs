@@ -8,7 +8,15 @@ const native = require('#native')
 const analysis = require('./runtime/analysis.cjs')
 const batch = require('./runtime/batch.cjs')
 const serializers = require('./runtime/key.cjs')
-const { isObject, readKeyArguments, readKeyFormat, refuseExtra, withArity } = require('./runtime/options.cjs')
+const {
+  isObject,
+  readKeyArguments,
+  readKeyFormat,
+  refuseExtra,
+  refuseMisplacedName,
+  refuseUnbound,
+  withArity,
+} = require('./runtime/options.cjs')
 const { random } = require('./runtime/random.cjs')
 
 // Looking these up in the module took a twentieth of each call.
@@ -51,6 +59,7 @@ function partition(key, partitions, partitioner, options, ...extras) {
 
 /** @param {string | undefined} name */
 function addRow(name) {
+  refuseMisplacedName(name, "partition(key, 6, 'sarama')")
   const row = native.row(name)
   if (rows.size === MAX_CACHED_NAMES) rows.clear()
   rows.set(name, row)
@@ -78,12 +87,14 @@ class Partitioner {
    */
   constructor(name, partitions, ...extras) {
     refuseExtra('new Partitioner', extras)
+    refuseMisplacedName(name, "new Partitioner('java', 6)")
     this.#handle = native.open(this, name, partitions)
     this.#partitionCount = partitions
   }
 
   /** @type {KeyFunction<number | null>} */
   partition(key, options, ...extras) {
+    if (this === undefined) refuseUnbound('partition')
     const format = readKeyArguments('partition', options, extras)
     if (format === undefined) return place(key, this.#handle)
     return placeFormatted(key, this.#handle, format)
@@ -91,6 +102,7 @@ class Partitioner {
 
   /** @type {KeyFunction<number>} */
   hash(key, options, ...extras) {
+    if (this === undefined) refuseUnbound('hash')
     const format = readKeyArguments('hash', options, extras)
     if (format === undefined) return native.hash(key, this.#handle)
     return native.hashFormatted(key, this.#handle, format)
@@ -204,14 +216,18 @@ function createHashFunction(name) {
 }
 
 /** @type {typeof native.javaPartitionOrder} */
-const javaPartitionOrder = (topic, partitions, total) => native.javaPartitionOrder(topic, partitions, total)
+const javaPartitionOrder = (topic, partitions, total) =>
+  native.javaPartitionOrder(topic, partitions, total)
 
 /** @type {Pick<typeof native, 'groupPartition' | 'partitioners' | 'clients' | 'settings'>} */
 const lookups = {
   groupPartition: (group, partitions) => native.groupPartition(group, partitions),
   partitioners: () => native.partitioners(),
   clients: () => native.clients(),
-  settings: (client, like) => native.settings(client, like),
+  settings: (client, like) => {
+    refuseMisplacedName(like, "settings('confluent-kafka', 'java')")
+    return native.settings(client, like)
+  },
 }
 
 module.exports = {

@@ -232,8 +232,7 @@ export interface ArrowTable {
 export interface KeyOptions {
   /**
    * How to convert text or numbers to key bytes; the default for text is `utf8`. The formats are
-   * those of the CLI's `--key-format`. A format parses bytes as text, so leave it out for a key that
-   * is already serialized.
+   * those of the CLI's `--key-format`. Leave it out for a key that is already serialized.
    */
   keyFormat?: KeyFormat | undefined
 }
@@ -256,7 +255,8 @@ export interface NumberOptions extends BatchOptions {
 
 /**
  * A format that converts text or a number to key bytes; `int` and `long` are Java's serializers.
- * A format parses bytes as text, so leave it out for a key that is already serialized.
+ * A format parses bytes as text, except that `uuid` and `uuid-bytes` also take a UUID's 16 bytes,
+ * and `json-string` takes none.
  */
 export type KeyFormat =
   | 'utf8'
@@ -525,8 +525,8 @@ export type Longs = Iterable<number | bigint | null | undefined>
  */
 export interface Columns {
   /**
-   * How text and numbers become key bytes; default: text is UTF-8, and numbers are refused. A format
-   * parses bytes as text, so leave it out for keys that are already serialized.
+   * How text and numbers become key bytes; default: text is UTF-8, and numbers are refused. Leave
+   * it out for keys that are already serialized.
    */
   keyFormat?: KeyFormat | undefined
   /** How many records each stands for; default 1. */

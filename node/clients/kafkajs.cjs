@@ -9,6 +9,7 @@ const { unassignedTopics } = require('./unassigned_topics.cjs')
 
 const CLIENT = {
   defaultName: "'kafkajs'. LegacyPartitioner, and kafkajs before version 2, need 'kafkajs@1'",
+  example: "createPartitioner('java')",
   fetchesCounts: false,
 }
 

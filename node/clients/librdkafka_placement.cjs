@@ -8,7 +8,7 @@ const { limitsOf, partitionerIn } = require('./librdkafka_client.cjs')
 const { createTopicLookup, openDropIns } = require('./open_drop_in.cjs')
 const { unassignedTopics } = require('./unassigned_topics.cjs')
 
-const CLIENT = { fetchesCounts: true }
+const CLIENT = { example: "setPartitioner(producer, 'java')", fetchesCounts: true }
 
 // The placement of a topic that is left to the client. It never has to choose a partition.
 const UNCHANGED = /** @type {LibrdkafkaPlacement} */ ({ isSetIn: () => true, needsCount: () => false })

@@ -5,6 +5,7 @@
 // of which plugs into one Kafka client.
 
 const native = require('#native')
+const { refuseMisplacedName } = require('../runtime/options.cjs')
 
 /** @typedef {ReturnType<typeof native.openDropIn>} DropIn One validated partitioner. */
 
@@ -18,6 +19,7 @@ const native = require('#native')
  * @typedef {object} Client Describes the drop-in for one Kafka client.
  * @property {string} [defaultName] The name of the client's default partitioner, for the errors of a
  *   drop-in that cannot see the producer.
+ * @property {string} example A call of the drop-in, for errors.
  * @property {boolean} fetchesCounts Whether the drop-in takes a producer and fetches partition
  *   counts itself. It then accepts the option `refreshInterval`, and `topics` without a name.
  */
@@ -55,6 +57,8 @@ function openDropIns(client, partitioner, options) {
     const message = `a partitioner is required, got undefined: ${hint}`
     throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
   }
+
+  refuseMisplacedName(partitioner, client.example)
 
   /** @param {any} name */
   const open = (name) => native.openDropIn(name, options, client.fetchesCounts)

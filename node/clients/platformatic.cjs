@@ -15,6 +15,7 @@ const ANY_COUNT = 2 ** 31 - 1
 const GIVEN = 'given by the client, as @platformatic/kafka does from 1.33.0 on'
 const CLIENT = {
   defaultName: "'platformatic'. compatibilityPartitioner needs 'platformatic:compatibility'",
+  example: "partitioner('java')",
   fetchesCounts: false,
 }
 

@@ -14,7 +14,13 @@
 
 const native = require('#native')
 const { copyRecord, isBytes, list } = require('./list.cjs')
-const { PLAN_ARGUMENT, isObject, refuseExtra, withoutStrayFormat } = require('./options.cjs')
+const {
+  PLAN_ARGUMENT,
+  isObject,
+  refuseExtra,
+  refuseMisplacedName,
+  withoutStrayFormat,
+} = require('./options.cjs')
 
 /** @typedef {(...args: any[]) => any} AnalysisFunction `index.d.ts` has the exact types. */
 
@@ -99,6 +105,7 @@ function chooseKey(events, partitions, partitioner, options) {
 /** @type {AnalysisFunction} */
 function keysFor(partitions, partitioner, options) {
   const [name, userOptions] = splitNameAndOptions(partitioner, options)
+  refuseMisplacedName(name, "keysFor(6, 'java', { partition: [3] })")
   return JSON.parse(analysis.keysFor(list, partitions, name, userOptions))
 }
 

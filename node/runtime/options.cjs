@@ -55,6 +55,32 @@ function refuseExtra(functionName, extras) {
 }
 
 /**
+ * Throws if the name of a partitioner is a number or a plain object, which suggests that the caller
+ * has guessed the order or the form of the arguments.
+ *
+ * @param {unknown} name
+ * @param {string} example A call that works.
+ */
+function refuseMisplacedName(name, example) {
+  const isPlainObject = isObject(name) && name.constructor === Object
+  if (typeof name !== 'number' && !isPlainObject) return
+  const message = `partitioner must be a string, got ${typeof name}: pass the arguments as in ${example}`
+  throw Object.assign(new TypeError(message), { code: 'unknown_partitioner' })
+}
+
+/**
+ * Throws for a method of `Partitioner` that was called without its object, as in
+ * `keys.map(p.partition)`.
+ *
+ * @param {string} methodName
+ * @returns {never}
+ */
+function refuseUnbound(methodName) {
+  const message = `${methodName} was called without its Partitioner: write (key) => p.${methodName}(key)`
+  throw Object.assign(new TypeError(message), { code: 'key_type' })
+}
+
+/**
  * Reads the arguments that follow the key in a function that takes one key and its options. Returns
  * the index of the format `options.keyFormat`, or undefined if there is none.
  *
@@ -111,15 +137,16 @@ function withArity(functions) {
   const wrappers = Object.entries(functions).map(([name, original]) => {
     const arity = original.length
     return {
-    /** @param {unknown[]} args The method syntax keeps the name, which stack traces show. */
-    [name](...args) {
-      if (args.length > arity) {
-        const isMapped = arity === 1 && args.length === 3 && isFromMap(args[1], args[2])
-        if (!isMapped) refuseExtra(name, args.slice(arity))
-      }
-      return original(...args)
-    },
-  }}) 
+      /** @param {unknown[]} args The method syntax keeps the name, which stack traces show. */
+      [name](...args) {
+        if (args.length > arity) {
+          const isMapped = arity === 1 && args.length === 3 && isFromMap(args[1], args[2])
+          if (!isMapped) refuseExtra(name, args.slice(arity))
+        }
+        return original(...args)
+      },
+    }
+  })
   return Object.assign({}, ...wrappers)
 }
 
@@ -146,4 +173,15 @@ function withoutStrayFormat(object, allowedName) {
   throw Object.assign(new TypeError(message), { code: 'key_type' })
 }
 
-module.exports = { PLAN_ARGUMENT, findOnlyKeyFormat, isObject, readKeyArguments, readKeyFormat, refuseExtra, withArity, withoutStrayFormat }
+module.exports = {
+  PLAN_ARGUMENT,
+  findOnlyKeyFormat,
+  isObject,
+  readKeyArguments,
+  readKeyFormat,
+  refuseExtra,
+  refuseMisplacedName,
+  refuseUnbound,
+  withArity,
+  withoutStrayFormat,
+}

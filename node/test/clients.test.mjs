@@ -106,9 +106,9 @@ test('without a setting there is a hook', () => {
 })
 
 test('a version that was not checked has a note', () => {
-  const { versionNote, likeVersionNote } = settings('kafkajs@9', 'filebeat@7.12')
+  const { versionNote, likeVersionNote } = settings('kafkajs@9', 'filebeat@99')
   assert.match(versionNote, /was not checked; the result is that of kafkajs 2\.0\.0 to 2\.2\.4$/)
-  assert.match(likeVersionNote, /beats before 7\.12\.1/)
+  assert.match(likeVersionNote, /^this version of beats was not checked/)
 })
 
 test('a client with a drop-in has its line', () => {

@@ -169,9 +169,9 @@ test('a group is text', () => {
 
 test('a name is text', () => {
   for (const [name, got] of [
-    [5, 'number'],
+    [true, 'boolean'],
     [null, 'null'],
-    [{ toString: () => 'java' }, 'object'],
+    [new String('java'), 'object'],
     [Buffer.from('java'), 'Uint8Array'],
   ]) {
     assert.throws(() => partition('a', 6, name), notText(got))

@@ -218,7 +218,7 @@ test('each producer has a state of its own', (t) => {
 test('a name or an option that is wrong is refused at once', () => {
   for (const [arguments_, kind, code, message] of [
     [['jav'], RangeError, 'unknown_partitioner', /^unknown partitioner "jav", did you mean java\?$/],
-    [[5], TypeError, 'unknown_partitioner', /^partitioner must be a string, got number$/],
+    [[5], TypeError, 'unknown_partitioner', /^partitioner must be a string, got number: /],
     [
       ['java', { unassigned: 'random' }],
       RangeError,

@@ -93,9 +93,9 @@ def test_a_version_that_was_not_checked_has_a_note() -> None:
     now = rows_of("kafkajs")[0]
     assert (now.oldest_checked, now.newest_checked, now.numbering) == ("2.0.0", "2.2.4", None)
     assert copartition.settings("kafkajs@2.1", like="java").version_note is None
-    settings = copartition.settings("karafka@2.4", like="filebeat@7.12")
+    settings = copartition.settings("karafka@2.4", like="filebeat@99")
     assert "built on rdkafka-ruby" in str(settings.version_note)
-    assert "beats before 7.12.1" in str(settings.like_version_note)
+    assert "beats was not checked" in str(settings.like_version_note)
     assert pickle.loads(pickle.dumps(settings)) == settings
 
 

@@ -39,13 +39,15 @@ def test_usage_error_says_where_the_partition_count_comes_from(
     assert "passwords" not in error
 
 
-@pytest.mark.parametrize("name", ["redpanda-connect", "confluent-kafka-javascript", "kafka-ts@1.3"])
+@pytest.mark.parametrize(
+    "name", ["redpanda-connect", "confluent-kafka-javascript", "kafka-ts@1.3", "librdkafka@0"]
+)
 def test_a_refused_name_says_how_to_continue_a_copy(
     name: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     with pytest.raises(CopyError, match="leave out -P"):
         copy(parse_options(["-P", name, "", "old", "new"]))
-    assert f'unknown partitioner "{name}"' in capsys.readouterr().err
+    assert f' partitioner "{name}"' in capsys.readouterr().err
 
 
 def test_property_may_be_empty() -> None:

@@ -125,7 +125,11 @@ NO_KEYS: list[tuple[object, str]] = [
     (Color.RED, f"Color{FOR_AN_ENUM}"),
     (Level.LOW, f"Level{FOR_AN_ENUM}"),
     ([117], f"list{FOR_MANY}"),
-    ((), f"tuple{FOR_MANY}"),
+    (
+        (),
+        "tuple: for a key of several parts, pass the text or the bytes that your producer sends. "
+        "For many keys, use partition_batch of a Partitioner",
+    ),
     ({}, f"dict{FOR_JSON}"),
     (object(), "object"),
     (str, "type"),

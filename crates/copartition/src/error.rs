@@ -15,7 +15,7 @@ use core::fmt;
 pub enum ErrorId {
     /// A partition count is not an integer in `1 ..= 2^31-1`.
     PartitionCount,
-    /// No partitioner has this name.
+    /// No partitioner has this name, or the name stands for several.
     UnknownPartitioner,
     /// The client itself refuses such a key.
     Refused,
@@ -235,6 +235,25 @@ impl Error {
     #[cold]
     pub(crate) fn unknown_name(id: ErrorId, name: &str, hint: &str) -> Self {
         Self::new(id, format!("{} {:?}, {hint}", id.wanted(), truncate_name(name)))
+    }
+
+    /// Creates the error for a name that stands for several clients or partitioners. It has the id
+    /// of an unknown name. `hint` says what to choose from.
+    #[cold]
+    pub(crate) fn ambiguous_name(id: ErrorId, name: &str, hint: &str) -> Self {
+        let kind = if id == ErrorId::UnknownClient { "client" } else { "partitioner" };
+        Self::new(id, format!("ambiguous {kind} {:?}, {hint}", truncate_name(name)))
+    }
+
+    /// Creates the error for a key format whose bytes a partitioner does not hash.
+    #[cold]
+    pub(crate) fn object_is_hashed(partitioner: &str, format: &str) -> Self {
+        let message = format!(
+            "{partitioner} hashes the partition key's hashCode, not the bytes of key format \
+             {format}. Only the hashCode of a String is computed: if your partition key is one, use \
+             key format utf8"
+        );
+        Self::new(ErrorId::KeyType, message)
     }
 
     /// Creates the error for a key that a client refuses, described as in "an empty key".

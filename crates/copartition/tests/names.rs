@@ -254,10 +254,8 @@ fn a_version_that_was_not_checked_gets_the_nearest_row_and_a_note() {
 }
 
 #[test]
-fn an_ambiguous_or_doubtful_version_gets_a_note() {
+fn a_doubtful_version_gets_a_note() {
     for (name, partitioner, expected_text) in [
-        ("filebeat@7.12", "beats", "beats before 7.12.1 puts keys on other partitions"),
-        ("filebeat@7", "beats", "specify the full version"),
         ("karafka@0.14", "librdkafka:consistent_random", "has other version numbers"),
         ("kafka-clients@7.6.0-ccs", "java", "not Confluent Platform's"),
         ("port@1:crc32_abs", "crc32-abs", "no version of port"),
@@ -268,6 +266,38 @@ fn an_ambiguous_or_doubtful_version_gets_a_note() {
     }
     // All 2.x versions of Java's client put a key on the same partition, so no note is needed.
     assert_eq!(lookup("java@2"), ("java@2.4", None));
+}
+
+#[test]
+fn a_short_version_with_two_partitioners_is_refused() {
+    for (short, older, newer) in [
+        ("filebeat@7", "filebeat@7.11", "filebeat@7.13"),
+        ("filebeat@7.x", "filebeat@6.x", "filebeat@8.x"),
+        ("beats@7.12:hash", "beats@7.12.0:hash", "beats@7.12.1:hash"),
+        ("mirrormaker@2", "mirrormaker@2.3", "mirrormaker"),
+    ] {
+        let error = resolve(short).unwrap_err().to_string();
+        assert!(error.starts_with(&format!("ambiguous partitioner {short:?}")), "{error}");
+        assert!(Partitioner::named(short).is_err(), "{short}");
+        assert_ne!(lookup(older).0, lookup(newer).0);
+    }
+
+    let with_key_part = resolve("librdkafka@0+before=:").unwrap_err().to_string();
+    assert!(with_key_part.contains("write the full version"), "{with_key_part}");
+}
+
+#[test]
+fn the_clients_that_a_language_suggests_have_different_partitioners() {
+    for language in ["python", "Go", "golang", "node", "Node.js", "javascript", "rust"] {
+        let error = resolve(language).unwrap_err().to_string();
+        let (_, clients) = error.split_once("such as ").unwrap();
+        let rules: Vec<_> = clients
+            .split([',', ' '])
+            .filter(|word| !matches!(*word, "" | "or"))
+            .map(|client| resolve(client).unwrap().partitioner.keyed().to_string())
+            .collect();
+        assert!(rules.iter().any(|rule| Some(rule) != rules.first()), "{error}");
+    }
 }
 
 #[test]

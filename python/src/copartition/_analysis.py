@@ -113,8 +113,8 @@ def identify(
     records must be in the log's order.
 
     `key_format` is how text and integers become key bytes, as in the CLI: `int`, `long`, `hex`,
-    ...; numbers need one. A format parses bytes as text, so leave it out for keys that are already
-    serialized, such as those from a consumer.
+    ...; numbers need one. Leave it out for keys that are already serialized, such as those from a
+    consumer.
 
     `weights`: how many records each one stands for. `labels`: what to group records by, such as a
     header; each part of the answer has the counts. `offsets`: the record's offset in its partition.

@@ -382,9 +382,9 @@ class Partitioner:
         int32 array, which has no null, so every key must determine a partition.
 
         `column` selects a table's column by name. `key_format` says how text and integers become
-        bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. A format
-        parses bytes as text, so leave it out for keys that are already serialized. Columns are not
-        copied, and other threads can run while they are processed.
+        bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. Leave
+        it out for keys that are already serialized. Columns are not copied, and other threads can
+        run while they are processed.
 
         Raises `KeyTypeError`, and `Error` with the code `refused`, `offsets` for an invalid column,
         or `unassigned` for a key of a NumPy array that determines no partition.
@@ -705,8 +705,8 @@ def partition(
     or its caller chooses the partition at the time of sending.
 
     `key_format` says how text, a number, a `bool` or a `uuid.UUID` becomes bytes: `int`, `long`,
-    `double`, `uuid`, `hex`, ... All of these types but text require a format. A format parses
-    `bytes` as text, so leave it out for a key that is already serialized.
+    `double`, `uuid`, `hex`, ... All of these types but text require a format. Leave it out for a
+    key that is already serialized: a format parses `bytes` as text, except a UUID's 16 bytes.
 
     Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner`,
     `key_not_hashed` or `refused`. A count or a name of the wrong type raises a plain `TypeError`,

@@ -108,6 +108,7 @@ fn verify(
             };
             Ok((records, options))
         })?;
+        records.check_key_format(&[options.partitioner])?;
         let analysis = options.start(partitions.0)?;
         analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
@@ -135,6 +136,7 @@ fn spread(
             };
             Ok((records, options))
         })?;
+        records.check_key_format(&[options.partitioner])?;
         let analysis = options.start(partitions.0)?;
         analyze(analysis, records.into_columns(to_array, "keys", keys)?)
     })
@@ -209,6 +211,7 @@ fn plan(env: Env, to_array: Value<'_>, options: Value<'_>) -> napi::Result<Strin
             return Ok(options.run_without_records(count)?);
         }
 
+        records.check_key_format(&[options.partitioner, options.to_partitioner])?;
         let analysis = options.start(count)?;
         analyze(analysis, records.into_columns(to_array, "keys", keys.unwrap_or(undefined))?)
     })

@@ -6,9 +6,9 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use copartition::Error;
 use copartition::column::KeyStore;
 use copartition::key::KeyFormat;
+use copartition::{Error, Resolved};
 use copartition_analysis as analysis;
 use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
 use napi::{Env, ValueType};
@@ -39,6 +39,14 @@ pub(crate) struct RecordArguments<'env> {
 }
 
 impl<'env> RecordArguments<'env> {
+    /// Checks that each of `partitioners` hashes keys in the format of these records.
+    pub(crate) fn check_key_format(&self, partitioners: &[Option<Resolved>]) -> Result<(), Error> {
+        for resolved in partitioners.iter().flatten() {
+            resolved.partitioner.check_key_format(self.format.unwrap_or_default())?;
+        }
+        Ok(())
+    }
+
     /// Converts each column to an array, and adds the keys. May run the user's code.
     ///
     /// `keys` is an iterable, a packed column or an Arrow vector (see [`key_column`]), and

@@ -23,6 +23,7 @@ mod type_id {
     pub(super) const INT: i64 = 2;
     pub(super) const BINARY: i64 = 4;
     pub(super) const UTF8: i64 = 5;
+    pub(super) const DECIMAL: i64 = 7;
     pub(super) const STRUCT: i64 = 13;
     pub(super) const FIXED_SIZE_BINARY: i64 = 15;
     pub(super) const LARGE_BINARY: i64 = 19;
@@ -189,6 +190,11 @@ fn read_layout<'env>(
         type_id::DICTIONARY if role == ChunkRole::Column => {
             let dictionary_values = read_dictionary_values(name, data, extension)?;
             Ok(ChunkLayout::Dictionary { indices: values, values: dictionary_values })
+        }
+        type_id::DECIMAL => {
+            let hint = "cast it to an integer or to text, whichever the producer sends";
+            let actual = format!("{}: {hint}", data_type.coerce_to_string()?);
+            Err(Error::argument_type(name, "text, bytes or integers", actual).into())
         }
         type_id::STRUCT => {
             let expected = "one column, which column names in a table";

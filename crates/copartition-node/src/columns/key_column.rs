@@ -14,10 +14,10 @@
 
 use std::ops::Range;
 
-use copartition::Keys;
 use copartition::column::KeyStore;
 use copartition::key::ArrowExtension;
 use copartition::key::KeyFormat;
+use copartition::{Keys, Partitioner};
 use napi::bindgen_prelude::{FnArgs, JsValue, ValueType};
 
 use crate::columns::arrow;
@@ -82,8 +82,10 @@ impl<'env> KeyColumn<'env> {
     ///
     /// # Errors
     ///
-    /// Fails with the code `key_type` if `keys` is not a column.
+    /// Fails with the code `key_type` if `keys` is not a column, or if `partitioner` does not hash
+    /// keys in the format.
     pub(crate) fn read(
+        partitioner: &Partitioner,
         helpers: JsHelpers<'env>,
         keys: Value<'env>,
         options: Value<'env>,
@@ -91,6 +93,7 @@ impl<'env> KeyColumn<'env> {
         let (column_name, format) = read_options(options, |reader| {
             Ok((reader.get_value(c"column")?, key_format::read_option(reader)?))
         })?;
+        partitioner.check_key_format(format.unwrap_or_default())?;
 
         // With the option `column`, `keys` is an Arrow table.
         let storage = if let Some(column_name) = column_name {

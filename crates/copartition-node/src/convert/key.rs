@@ -27,6 +27,7 @@ pub(crate) const REQUIRED_KEY_TYPES: &str = "a string or a Uint8Array";
 fn accepted_types(format: Option<KeyFormat>) -> &'static str {
     match format {
         Some(KeyFormat::Boolean) => "a boolean, a string, a Uint8Array, null or undefined",
+        Some(KeyFormat::JsonString) => "a string, null or undefined",
         Some(format) if format.takes_whole_numbers() => {
             "a number, a string, a Uint8Array, null or undefined"
         }

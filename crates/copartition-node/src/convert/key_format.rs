@@ -1,7 +1,7 @@
 //! The option `keyFormat`, which names the serializer that turns a key into bytes, such as `long`.
 
-use copartition::Error;
 use copartition::key::{KeyFormat, KeyInput, KeyValue, ValueBuffer};
+use copartition::{Error, Partitioner};
 use napi::{ValueType, sys};
 
 use crate::convert::error::CallError;
@@ -27,6 +27,17 @@ pub(crate) fn read_option(reader: &mut OptionsReader<'_>) -> Result<Option<KeyFo
 pub(crate) fn read_index(index: Value<'_>) -> Result<KeyFormat, CallError> {
     let format = index.as_f64()?.and_then(|index| KeyFormat::ALL.get(index as i32 as usize));
     format.copied().ok_or(CallError::NodeApi(sys::Status::napi_invalid_arg))
+}
+
+/// Like [`read_index`], but fails if `partitioner` does not hash keys in that format.
+#[inline]
+pub(crate) fn read_index_for(
+    partitioner: &Partitioner,
+    index: Value<'_>,
+) -> Result<KeyFormat, CallError> {
+    let format = read_index(index)?;
+    partitioner.check_key_format(format)?;
+    Ok(format)
 }
 
 /// Returns `format` if it can encode keys that are numbers.

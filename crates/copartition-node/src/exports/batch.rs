@@ -35,7 +35,7 @@ fn place_batch<'env>(
 ) -> napi::Result<Value<'env>> {
     let (partitioner, count) = handle.0;
     throw_on_error(keys.env, || {
-        let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        let column = KeyColumn::read(partitioner, JsHelpers { to_array, pack }, keys, options)?;
         let partitions = allocate.call(column.len()? as f64)?;
 
         // SAFETY: `for_each_batch` requires that the closure runs no JavaScript and keeps no
@@ -81,7 +81,7 @@ fn hash_batch<'env>(
         // A partitioner without a hash function must fail even if the column is empty.
         partitioner.hash_batch(&Keys::slices(&[]), &mut [])?;
 
-        let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        let column = KeyColumn::read(partitioner, JsHelpers { to_array, pack }, keys, options)?;
         let len = column.len()? as f64;
         let hashes = allocate.call(len)?;
         let is_null = allocate_flags.as_defined()?.map(|flags| flags.call(len)).transpose()?;
@@ -127,7 +127,7 @@ fn count_batch<'env>(
 ) -> napi::Result<Counts<'env>> {
     let (partitioner, partition_count) = handle.0;
     throw_on_error(keys.env, || {
-        let column = KeyColumn::read(JsHelpers { to_array, pack }, keys, options)?;
+        let column = KeyColumn::read(partitioner, JsHelpers { to_array, pack }, keys, options)?;
         partition_count.require_countable()?;
         let counts = allocate.call(partition_count.get())?;
 

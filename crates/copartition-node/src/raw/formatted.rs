@@ -13,7 +13,7 @@ pub(super) fn partition(
     [key, partitions, handle, format]: [Value<'_>; 4],
 ) -> Result<Option<u32>, CallError> {
     let partitioner = handle::decode_without_count(handle)?;
-    let format = key_format::read_index(format)?;
+    let format = key_format::read_index_for(partitioner, format)?;
     key_format::with_encoded(key, format, |bytes| {
         Ok(partitioner.partition(bytes, partition_count::read(partitions)?)?)
     })
@@ -25,14 +25,14 @@ pub(super) fn partitioner_partition(
     [key, handle, format]: [Value<'_>; 3],
 ) -> Result<Option<u32>, CallError> {
     let (partitioner, count) = handle::decode_with_count(handle)?;
-    let format = key_format::read_index(format)?;
+    let format = key_format::read_index_for(partitioner, format)?;
     key_format::with_encoded(key, format, |bytes| Ok(partitioner.partition(bytes, count)?))
 }
 
 /// Implements the method `hash` of the class `Partitioner`.
 pub(super) fn partitioner_hash([key, handle, format]: [Value<'_>; 3]) -> Result<u32, CallError> {
     let (partitioner, _) = handle::decode_with_count(handle)?;
-    let format = key_format::read_index(format)?;
+    let format = key_format::read_index_for(partitioner, format)?;
     key_format::with_encoded(key, format, |bytes| {
         Ok(partitioner.hash(bytes.ok_or_else(|| key::required_key_error(key))?)?)
     })

@@ -24,7 +24,7 @@ use copartition_analysis::{
 use pyo3::exceptions::PyValueError;
 use pyo3::prelude::*;
 use pyo3::pybacked::PyBackedBytes;
-use pyo3::types::PyTuple;
+use pyo3::types::{PyInt, PyTuple};
 
 use self::options::{
     OptionDict, extract_assigner, extract_count, extract_key_set, extract_mismatch_limit,
@@ -33,7 +33,7 @@ use self::options::{
 use self::records::RecordColumns;
 use crate::columns::objects::iterate_argument;
 use crate::convert::argument::Argument;
-use crate::convert::error::{input_error, to_py_err};
+use crate::convert::error::{input_error, to_py_err, type_error};
 use crate::convert::key::extract_optional_key;
 use crate::convert::text::extract_name;
 use crate::convert::{integer, key_format, partition_count};
@@ -150,6 +150,7 @@ pub(crate) fn verify(
         })?,
         ..Default::default()
     };
+    columns.check_key_format(py, &[options.partitioner])?;
     analyze_records(py, &columns, options.start(count))
 }
 
@@ -194,7 +195,10 @@ pub(crate) fn plan(
         ..Default::default()
     };
     match columns {
-        Some(columns) => analyze_records(py, &columns, options.start(count)),
+        Some(columns) => {
+            columns.check_key_format(py, &[options.partitioner, options.to_partitioner])?;
+            analyze_records(py, &columns, options.start(count))
+        }
         None => compute_output(py, NO_INPUT_NAME, || options.run_without_records(count)),
     }
 }
@@ -217,6 +221,7 @@ pub(crate) fn spread(
         key_memory: asked.key_memory()?,
         ..Default::default()
     };
+    columns.check_key_format(py, &[options.partitioner])?;
     analyze_records(py, &columns, options.start(count))
 }
 
@@ -262,7 +267,15 @@ pub(crate) fn choose_key(
 pub(crate) fn keys_for(py: Python<'_>, asked: OptionDict<'_>) -> PyResult<AnalysisOutput> {
     let count = asked.partition_count()?;
     let options = KeysForOptions {
-        partitioner: asked.get("partitioner", extract_partitioner)?,
+        partitioner: asked.get("partitioner", |value, name| {
+            if value.is_instance_of::<PyInt>() {
+                let actual = "int: for keys on partition 3 of 6, write keys_for(6, partition=3)";
+                let error =
+                    copartition::Error::not_text(ErrorId::UnknownPartitioner, "str", actual);
+                return Err(type_error(py, &error));
+            }
+            extract_partitioner(value, name)
+        })?,
         partitions: asked.get("partition", extract_partition_ids)?.unwrap_or_default(),
         keys_per_partition: asked.get("each", |value, name| {
             integer::extract_in_range(value, name, 1..=u32::MAX as usize)

@@ -7,12 +7,12 @@
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-use copartition::Error;
 use copartition::key::{KeyFormat, KeyInput};
+use copartition::{Error, Resolved};
 use copartition_analysis as analysis;
 use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyIterator, PyList, PyString};
+use pyo3::types::{PyBytes, PyInt, PyIterator, PyList, PyString};
 
 use super::arrow_blocks::{ArrowBlocks, ValueKind};
 use crate::columns::key_batch::{import_columns_module, unwrap_pandas};
@@ -20,9 +20,14 @@ use crate::columns::numpy::NumpyArray;
 use crate::columns::objects::{iterate_column, iterate_keys};
 use crate::convert::argument::Argument;
 use crate::convert::error::{input_error, to_py_err, type_name};
+use crate::convert::hint::INTEGER_COLUMN_HINT;
 use crate::convert::integer::{self, Integer};
 use crate::convert::key::{encode, extract_optional_key};
 use crate::convert::key_format;
+
+/// Appended to the hint for integer keys, which may be the counts of the real keys.
+const WEIGHTS_SUFFIX: &str = ". If the numbers are counts, such as counts = series.value_counts(), \
+    pass counts.index with weights=counts";
 
 /// The columns of a topic's records and the format of its keys, extracted from a Python dict with
 /// these field names. A column that the user did not pass is `None`.
@@ -43,6 +48,19 @@ impl RecordColumns {
     /// Returns the format that encodes the keys.
     pub(crate) fn key_format(&self, py: Python<'_>) -> PyResult<Option<KeyFormat>> {
         key_format::extract(self.key_format.as_ref().map(|name| name.bind(py)))
+    }
+
+    /// Checks that each of `partitioners` hashes keys in the format of these records.
+    pub(crate) fn check_key_format(
+        &self,
+        py: Python<'_>,
+        partitioners: &[Option<Resolved>],
+    ) -> PyResult<()> {
+        let name = self.key_format.as_ref().map(|name| name.bind(py));
+        for resolved in partitioners.iter().flatten() {
+            key_format::extract_for(resolved.partitioner, name)?;
+        }
+        Ok(())
     }
 
     /// Returns the timestamp column. A datetime column of a dataframe library or of NumPy is
@@ -170,10 +188,20 @@ impl RecordReader {
         if is_arrow_text || key.is_instance_of::<PyString>() {
             writer.note_text_key(self.key_format);
         }
+        let may_be_counts =
+            row.index == 0 && self.weights.is_none() && key.is_exact_instance_of::<PyInt>();
         let key = match (self.key_format, key.cast::<PyBytes>()) {
             // The text of an Arrow column arrives as `bytes`.
             (Some(format), Ok(text)) if is_arrow_text => {
                 Some(encode(py, &KeyInput::Text(text.as_bytes().into()), format)?.into())
+            }
+            (None, _) if may_be_counts => {
+                let actual = format!("int{INTEGER_COLUMN_HINT}{WEIGHTS_SUFFIX}");
+                let expected = key_format::accepted_types(None);
+                return Err(to_py_err(
+                    py,
+                    &Error::argument_type(&argument.to_string(), expected, actual),
+                ));
             }
             _ => extract_optional_key(key, self.key_format, argument)?,
         };

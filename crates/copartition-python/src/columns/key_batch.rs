@@ -4,7 +4,7 @@
 //! [`copartition::Keys`], the input of the core's batch operations.
 
 use copartition::key::KeyFormat;
-use copartition::{Error, Keys};
+use copartition::{Error, Keys, Partitioner};
 use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::types::{PyList, PyTuple};
@@ -50,20 +50,21 @@ pub(crate) enum OutputKind<'py> {
 }
 
 impl<'py> KeyBatch<'py> {
-    /// Extracts the arguments of a batch method. `column` selects a column if `keys` is a table,
-    /// and `key_format` names the encoding of numbers or text.
+    /// Extracts the arguments of a batch method of `partitioner`. `column` selects a column if
+    /// `keys` is a table, and `key_format` names the encoding of numbers or text.
     ///
     /// # Errors
     ///
     /// `KeyTypeError` for an unsupported container, `Error` with the code `offsets` or `input`, and
     /// any exception that the container raises.
     pub(crate) fn extract(
+        partitioner: &Partitioner,
         keys: &Bound<'py, PyAny>,
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Self> {
         let column = column.map(|column| extract_str(column, "column")).transpose()?;
-        let format = key_format::extract(key_format)?;
+        let format = key_format::extract_for(partitioner, key_format)?;
 
         // Asking a list whether it is Arrow data or a NumPy array takes as long as placing 100 keys.
         let is_plain_sequence =

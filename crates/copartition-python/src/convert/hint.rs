@@ -39,6 +39,13 @@ pub(crate) const FLOAT_COLUMN_HINT: &str = concat!(
 pub(crate) const COLLECTION_HINT: &str =
     ": partition_batch and hash_batch of a Partitioner take many keys";
 
+/// The hint for a tuple that was passed as one key. It is more often the parts of a key than a batch.
+const TUPLE_HINT: &str = ": for a key of several parts, pass the text or the bytes that your \
+    producer sends. For many keys, use partition_batch of a Partitioner";
+
+const POLARS_EXPRESSION_HINT: &str = ": import copartition.polars, and use \
+    copartition.polars.partition(expression, partitions)";
+
 /// The hint for a value whose serializer we cannot guess.
 pub(crate) const GENERIC_HINT: &str =
     ": pass the text or the bytes that your producer sends for it";
@@ -94,6 +101,9 @@ pub(crate) fn for_value(
     if is_pandas_missing_value(value)? {
         return Ok(MISSING_VALUE_HINT.into());
     }
+    if is_polars_expression(value)? {
+        return Ok(POLARS_EXPRESSION_HINT.into());
+    }
     // JSON can hold a value of any type, so even a list may be meant as one key.
     if format == Some(KeyFormat::JsonString) {
         return Ok(for_format(KeyFormat::JsonString));
@@ -111,7 +121,9 @@ pub(crate) fn for_value(
 
     let is_bool = value.extract::<bool>().is_ok();
     let is_integer = !is_bool && !matches!(Integer::from_py(value)?, Integer::WrongType(_));
-    let hint = if is_single_key && !is_integer && is_collection(value)? {
+    let hint = if is_single_key && value.is_instance_of::<PyTuple>() {
+        TUPLE_HINT.into()
+    } else if is_single_key && !is_integer && is_collection(value)? {
         COLLECTION_HINT.into()
     } else if let Some(format) = format {
         for_format(format)
@@ -145,6 +157,11 @@ pub(crate) fn is_collection(value: &Bound<'_, PyAny>) -> PyResult<bool> {
 fn is_pandas_missing_value(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     let is_nan = value.cast::<PyFloat>().is_ok_and(|float| float.value().is_nan());
     Ok(is_nan || matches!(type_name(value)?.as_str(), "NAType" | "NaTType"))
+}
+
+/// Returns whether a value is an expression of Polars, without importing that library.
+fn is_polars_expression(value: &Bound<'_, PyAny>) -> PyResult<bool> {
+    Ok(type_name(value)? == "Expr" && value.get_type().module()?.to_str()?.starts_with("polars."))
 }
 
 /// Returns `isinstance(value, module.class)`, importing the module if necessary.

@@ -3,14 +3,14 @@
 //! A [`KeyFormat`], such as `long` or `uuid`, names the serializer that turns a value into key
 //! bytes.
 
-use copartition::Error;
 use copartition::key::{KeyFormat, KeyInput, KeyValue};
+use copartition::{Error, Partitioner};
 use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::{PyBool, PyFloat, PyInt, PyType};
 use pyo3::{ffi, intern};
 
-use crate::convert::error::input_error;
+use crate::convert::error::{input_error, to_py_err};
 use crate::convert::hint::{self, INTEGER_COLUMN_HINT};
 use crate::convert::integer::Integer;
 use crate::convert::text::extract_str;
@@ -27,6 +27,23 @@ static UUID_CLASS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
 #[inline]
 pub(crate) fn extract(argument: Option<&Bound<'_, PyAny>>) -> PyResult<Option<KeyFormat>> {
     argument.map(find_by_name).transpose()
+}
+
+/// Like [`extract`], for keys that `partitioner` hashes.
+///
+/// # Errors
+///
+/// The errors of [`extract`], and `KeyTypeError` if the partitioner does not hash keys in that
+/// format.
+#[inline]
+pub(crate) fn extract_for(
+    partitioner: &Partitioner,
+    argument: Option<&Bound<'_, PyAny>>,
+) -> PyResult<Option<KeyFormat>> {
+    let Some(argument) = argument else { return Ok(None) };
+    let format = find_by_name(argument)?;
+    partitioner.check_key_format(format).map_err(|error| to_py_err(argument.py(), &error))?;
+    Ok(Some(format))
 }
 
 fn find_by_name(argument: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
@@ -116,6 +133,7 @@ pub(crate) fn accepted_types(format: Option<KeyFormat>) -> &'static str {
         Some(KeyFormat::Float | KeyFormat::Double | KeyFormat::KafkajsNumber) => {
             "a number, str, a bytes-like object or None"
         }
+        Some(KeyFormat::JsonString) => "str or None",
         Some(format) if format.takes_whole_numbers() => "int, str, a bytes-like object or None",
         _ => "str, a bytes-like object or None",
     }

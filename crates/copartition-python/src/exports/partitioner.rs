@@ -14,7 +14,7 @@ use pyo3::types::{PyString, PyTuple, PyType};
 use crate::columns::batch;
 use crate::columns::key_batch::KeyBatch;
 use crate::convert::argument::{Argument, keep_explicit_none};
-use crate::convert::error::{to_py_err, type_error};
+use crate::convert::error::{to_py_err, type_error, type_name};
 use crate::convert::key::{extract_optional_key, extract_required_key};
 use crate::convert::text::{extract_name, extract_str};
 use crate::convert::{key_format, partition_count};
@@ -30,8 +30,8 @@ use crate::raw::name_cache;
 /// or its caller chooses the partition at the time of sending.
 ///
 /// `key_format` says how text, a number, a `bool` or a `uuid.UUID` becomes bytes: `int`, `long`,
-/// `double`, `uuid`, `hex`, ... All of these types but text require a format. A format parses
-/// `bytes` as text, so leave it out for a key that is already serialized.
+/// `double`, `uuid`, `hex`, ... All of these types but text require a format. Leave it out for a
+/// key that is already serialized: a format parses `bytes` as text, except a UUID's 16 bytes.
 ///
 /// Raises `KeyTypeError`, or `Error` with the code `partition_count`, `unknown_partitioner`,
 /// `key_not_hashed` or `refused`. A count or a name of the wrong type raises a plain `TypeError`,
@@ -63,7 +63,8 @@ pub(crate) fn partition(
         Some(name) => extract_partitioner(name)?,
         None => find_partitioner(key.py(), copartition::Partitioner::DEFAULT_NAME)?,
     };
-    let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
+    let format = key_format::extract_for(partitioner, key_format)?;
+    let bytes = extract_optional_key(key, format, Argument::Key)?;
     partitioner.partition(bytes.as_deref(), count).map_err(|error| to_py_err(key.py(), &error))
 }
 
@@ -104,6 +105,9 @@ impl Partitioner {
         let is_str = |name: &Bound<'_, PyAny>| name.is_instance_of::<PyString>();
         // The name is required, but may be passed as either `name` or `partitioner`.
         let (name, partitions) = match (name, partitions, partitioner) {
+            (Some(count), Some(name), None) if !is_str(&count) && is_str(&name) => {
+                return Err(swapped_arguments_error(&count)?);
+            }
             (Some(name), Some(count), None) | (None, Some(count), Some(name)) => (name, count),
             // The count comes first in `Partitioner(6, partitioner='java')`, as in `partition`.
             (Some(count), None, Some(name)) if !is_str(&count) => (name, count),
@@ -151,7 +155,8 @@ impl Partitioner {
                 "Partitioner.partition() takes 1 positional argument but {count} were given"
             )));
         }
-        let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
+        let format = key_format::extract_for(self.partitioner, key_format)?;
+        let bytes = extract_optional_key(key, format, Argument::Key)?;
         self.partitioner
             .partition(bytes.as_deref(), self.partition_count)
             .map_err(|error| to_py_err(key.py(), &error))
@@ -166,7 +171,8 @@ impl Partitioner {
     /// 3496464228
     #[pyo3(signature = (key, /, *, key_format = None))]
     fn hash(&self, key: &Bound<'_, PyAny>, key_format: Option<&Bound<'_, PyAny>>) -> PyResult<u32> {
-        let bytes = extract_required_key(key, key_format::extract(key_format)?, Argument::Key)?;
+        let format = key_format::extract_for(self.partitioner, key_format)?;
+        let bytes = extract_required_key(key, format, Argument::Key)?;
         self.partitioner.hash(&bytes).map_err(|error| to_py_err(key.py(), &error))
     }
 
@@ -179,9 +185,9 @@ impl Partitioner {
     /// int32 array, which has no null, so every key must determine a partition.
     ///
     /// `column` selects a table's column by name. `key_format` says how text and integers become
-    /// bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. A format
-    /// parses bytes as text, so leave it out for keys that are already serialized. Columns are not
-    /// copied, and other threads can run while they are processed.
+    /// bytes, as in the CLI: `int`, `long`, `short`, `hex`, ... Numbers require a format. Leave
+    /// it out for keys that are already serialized. Columns are not copied, and other threads can
+    /// run while they are processed.
     ///
     /// Raises `KeyTypeError`, and `Error` with the code `refused`, `offsets` for an invalid column,
     /// or `unassigned` for a key of a NumPy array that determines no partition.
@@ -198,7 +204,7 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let key_batch = KeyBatch::extract(keys, column, key_format)?;
+        let key_batch = KeyBatch::extract(self.partitioner, keys, column, key_format)?;
         batch::partition(keys.py(), self.partitioner, self.partition_count, key_batch)
     }
 
@@ -217,7 +223,7 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<Bound<'py, PyAny>> {
-        let key_batch = KeyBatch::extract(keys, column, key_format)?;
+        let key_batch = KeyBatch::extract(self.partitioner, keys, column, key_format)?;
         batch::hash(keys.py(), self.partitioner, key_batch)
     }
 
@@ -235,7 +241,7 @@ impl Partitioner {
         column: Option<&Bound<'py, PyAny>>,
         key_format: Option<&Bound<'py, PyAny>>,
     ) -> PyResult<(Vec<u64>, u64)> {
-        let key_batch = KeyBatch::extract(keys, column, key_format)?;
+        let key_batch = KeyBatch::extract(self.partitioner, keys, column, key_format)?;
         batch::count(keys.py(), self.partitioner, self.partition_count, key_batch)
     }
 
@@ -398,4 +404,12 @@ fn find_partitioner(py: Python<'_>, name: &str) -> PyResult<&'static copartition
 fn constructor_error(py: Python<'_>, actual: &str) -> PyErr {
     let expected = "a client's name and the partition count, as in Partitioner('java', 6)";
     type_error(py, &copartition::Error::argument_type("the arguments", expected, actual))
+}
+
+/// Creates the `TypeError` for `Partitioner(6, 'java')`. `count` is the first argument.
+#[cold]
+fn swapped_arguments_error(count: &Bound<'_, PyAny>) -> PyResult<PyErr> {
+    let actual = type_name(count)? + ": the name comes first, as in Partitioner('java', 6)";
+    let error = copartition::Error::not_text(ErrorId::UnknownPartitioner, "str", actual);
+    Ok(type_error(count.py(), &error))
 }

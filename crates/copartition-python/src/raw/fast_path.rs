@@ -339,6 +339,7 @@ unsafe fn keyed_partition(
     unsafe {
         let Some(name) = format else { return with_key_bytes(py, key, None, place) };
         let format = find_key_format(py, name)?;
+        partitioner.check_key_format(format).ok()?;
         with_key_bytes(py, key, Some(format), place)
     }
 }

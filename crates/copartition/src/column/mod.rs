@@ -9,14 +9,11 @@ mod integers;
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use crate::key::{KeyFormat, KeyInput, KeyValue, uuid};
+use crate::key::{KeyFormat, KeyInput, KeyValue, UUID_TEXT_LEN, uuid};
 use crate::{Error, Keys, Validity};
 
 pub use integers::Integers;
 use integers::OutOfRange;
-
-/// The length of a UUID's text: 32 hexadecimal digits and four hyphens.
-const UUID_TEXT_LEN: usize = 36;
 
 /// Owns the converted keys of one column. Its methods fail with `key_type` for a value that is
 /// invalid in the key format.

@@ -7,7 +7,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::java::{UUID_DIGIT_PAIRS, UUID_HYPHENS};
+use super::java::{UUID_DIGIT_PAIRS, UUID_HYPHENS, UUID_TEXT_LEN};
 use super::{KeyInput, KeyValue, ValueBuffer, float_of, json_string};
 use crate::Error;
 #[cfg(doc)]
@@ -206,14 +206,33 @@ impl KeyFormat {
 
     /// Converts a key that a program has passed to a library, and appends its bytes to `key`.
     ///
+    /// Binary data is parsed like text, with two exceptions. The formats for UUIDs take 16 bytes as
+    /// the UUID itself. `json-string` takes no binary data, because a consumer's keys already have
+    /// their quotes.
+    ///
     /// # Errors
     ///
     /// Fails with [`ErrorId::KeyType`] if `input` is invalid in this format.
     #[doc(hidden)]
     pub fn encode_input(self, input: &KeyInput<'_>, key: &mut Vec<u8>) -> Result<(), Error> {
-        match input {
-            KeyInput::Text(text) | KeyInput::Binary(text) => self.encode(text, key),
-            KeyInput::Value(value) => self.append_value(*value, key),
+        match (self, input) {
+            (_, KeyInput::Value(value)) => self.append_value(*value, key),
+            (Self::Uuid | Self::UuidBytes, KeyInput::Binary(bytes))
+                if bytes.len() != UUID_TEXT_LEN =>
+            {
+                let uuid = bytes.as_ref().try_into().map_err(|_| {
+                    let wanted =
+                        format!("16 bytes or 36 characters for key format {}", self.name());
+                    Error::key_type(&wanted, format_args!("{} bytes", bytes.len()))
+                })?;
+                self.append_value(KeyValue::Uuid(uuid), key)
+            }
+            (Self::JsonString, KeyInput::Binary(_)) => Err(Error::key_type(
+                "text for key format json-string",
+                "bytes: leave out the format for a key that is already serialized, or decode the \
+                 bytes if they are text without its quotes",
+            )),
+            (_, KeyInput::Text(text) | KeyInput::Binary(text)) => self.encode(text, key),
         }
     }
 
@@ -359,7 +378,7 @@ fn base64_digit(digit: u8) -> Option<u8> {
 
 /// Parses the 36-character form of a UUID, in upper or lower case, to its 16 bytes.
 pub(super) fn parse_uuid(text: &[u8]) -> Option<[u8; 16]> {
-    let text: &[u8; 36] = text.try_into().ok()?;
+    let text: &[u8; UUID_TEXT_LEN] = text.try_into().ok()?;
     if UUID_HYPHENS.iter().any(|&index| text.get(index) != Some(&b'-')) {
         return None;
     }

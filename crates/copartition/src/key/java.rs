@@ -174,6 +174,9 @@ pub fn uuid(uuid: [u8; 16]) -> [u8; 36] {
     text
 }
 
+/// The length of a UUID's text: 32 hexadecimal digits and four hyphens.
+pub(crate) const UUID_TEXT_LEN: usize = 36;
+
 /// The indices of the hyphens in a UUID's text. They separate groups of 8, 4, 4, 4 and 12 digits.
 pub(super) const UUID_HYPHENS: [usize; 4] = [8, 13, 18, 23];
 

@@ -34,6 +34,7 @@ pub use candidate::{Candidate, candidates};
 pub use format::KeyFormat;
 #[doc(hidden)]
 pub use input::KeyInput;
+pub(crate) use java::UUID_TEXT_LEN;
 pub use java::{
     ByteBufferSerializer, boolean, byte_buffer, double, float, float_of, int, long, raw_double,
     short, string, uuid,

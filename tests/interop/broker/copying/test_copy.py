@@ -319,6 +319,17 @@ def test_only_a_first_run_needs_a_partitioner(lab, topics):
     assert "copied 30 records" in lab.run(old, new, is_verbatim=True)
 
 
+def test_a_copy_that_was_begun_with_a_short_version_continues(lab, topics):
+    old, new = topics
+    # A run with -P librdkafka@0 stored the name of the partitioner that it resolved to.
+    lab.run(old, new, "-P", "librdkafka:consistent_random", is_verbatim=True)
+    lab.send(old, numbered(30, 40))
+    assert "leave out -P" in lab.run(old, new, "-P", "librdkafka@0", status=2, is_verbatim=True)
+
+    assert "copied 10 records" in lab.run(old, new, is_verbatim=True)
+    assert all(record.partition == zlib.crc32(record.key) % 3 for record in lab.read(new))
+
+
 @pytest.mark.parametrize("records", [[], [Record(None, b"v", 1)], on_java(numbered(0, 30), 2)])
 def test_a_first_run_needs_no_partitioner_if_no_key_contradicts_java(lab, records):
     old, new = lab.topic(2, records), lab.topic(3)

@@ -230,6 +230,13 @@ fn unsupported_format_error(format: &str, name: &str) -> Error {
     let is_float = matches!(format, "e" | "f" | "g");
     let actual = if is_float {
         format!("floats{FLOAT_COLUMN_HINT}")
+    } else if let Some(parameters) = format.strip_prefix("d:") {
+        // The precision and the scale may be followed by the width in bits.
+        let precision_and_scale: Vec<&str> = parameters.split(',').take(2).collect();
+        format!(
+            "decimal({}): cast it to an integer or to text, whichever the producer sends",
+            precision_and_scale.join(",")
+        )
     } else if format == STRUCT_FORMAT {
         "a struct: select the field that is the key, or serialize the struct as the producer does"
             .into()

@@ -1,0 +1,113 @@
+"""Columns whose type decides how a key format reads them: binary UUIDs, text, counts, decimals."""
+
+import json
+import zlib
+from collections.abc import Iterable
+from decimal import Decimal
+from pathlib import Path
+
+import duckdb
+import pandas
+import polars
+import pyarrow  # type: ignore[import-untyped]
+import pyarrow.parquet  # type: ignore[import-untyped]
+import pytest
+
+import copartition
+import copartition.duckdb
+import copartition.polars
+
+COUNT = 997
+NAME = "librdkafka"
+LIBRDKAFKA = copartition.Partitioner(NAME, COUNT)
+KEY_BYTES = Path(__file__).parents[4] / "tests/vectors/key_bytes.json"
+# The 16 bytes of some UUIDs, each with the bytes that Java's UUIDSerializer wrote for it.
+UUIDS = {
+    bytes.fromhex(row["value"]): bytes.fromhex(row["bytes"])
+    for row in json.loads(KEY_BYTES.read_bytes())["rows"]
+    if row["form"] == "uuid"
+}
+
+
+def crc32_partitions(keys: Iterable[bytes]) -> list[int]:
+    return [zlib.crc32(key) % COUNT for key in keys]
+
+
+def test_polars_places_the_uuids_of_a_parquet_file(tmp_path: Path) -> None:
+    binary = list(UUIDS)
+    table = pyarrow.table({"id": pyarrow.array(binary, pyarrow.uuid())})
+    pyarrow.parquet.write_table(table, tmp_path / "ids.parquet")
+    column = polars.read_parquet(tmp_path / "ids.parquet")["id"]
+
+    as_text = crc32_partitions(UUIDS.values())
+    as_bytes = crc32_partitions(binary)
+    cases: list[tuple[copartition.KeyFormat | None, list[int]]] = [
+        ("uuid", as_text),
+        ("uuid-bytes", as_bytes),
+        (None, as_bytes),
+    ]
+    for key_format, expected in cases:
+        expression = copartition.polars.partition("id", COUNT, NAME, key_format=key_format)
+        assert column.to_frame().select(expression)["id"].to_list() == expected
+        assert LIBRDKAFKA.partition_batch(column, key_format=key_format).to_list() == expected
+        assert copartition.verify(column, expected, COUNT, NAME, key_format=key_format).passed
+
+
+def test_text_of_16_bytes_is_no_uuid() -> None:
+    column = pyarrow.array(["0123456789abcdef"])
+    for keys in (column, column.dictionary_encode(), list(column)):
+        with pytest.raises(copartition.KeyTypeError, match="must be 36 characters"):
+            LIBRDKAFKA.partition_batch(keys, key_format="uuid")
+        with pytest.raises(copartition.KeyTypeError, match="must be 36 characters"):
+            copartition.spread(keys, COUNT, key_format="uuid")
+
+
+def test_json_string_takes_a_column_of_text_and_refuses_a_binary_one() -> None:
+    texts = [text.decode() for text in UUIDS.values()]
+    expected = crc32_partitions(json.dumps(text).encode() for text in texts)
+    column = pyarrow.array(texts)
+    assert LIBRDKAFKA.partition_batch(column, key_format="json-string").to_pylist() == expected
+    assert LIBRDKAFKA.partition_batch(list(column), key_format="json-string") == expected
+    assert copartition.verify(column, expected, COUNT, NAME, key_format="json-string").passed
+
+    binary = column.cast(pyarrow.binary())
+    with pytest.raises(copartition.KeyTypeError, match="got bytes"):
+        LIBRDKAFKA.partition_batch(binary, key_format="json-string")
+    with pytest.raises(copartition.KeyTypeError, match="got bytes"):
+        copartition.verify(binary, expected, COUNT, NAME, key_format="json-string")
+
+
+def test_the_error_for_counts_leads_to_the_load_of_their_keys() -> None:
+    series = pandas.Series(["guest"] * 600 + [f"user-{number}" for number in range(100)])
+    counts = series.value_counts()
+    with pytest.raises(copartition.KeyTypeError, match=r"pass counts\.index with weights=counts"):
+        copartition.spread(counts, 6)
+    assert str(copartition.spread(counts.index, 6, weights=counts)) == str(
+        copartition.spread(series, 6)
+    )
+
+
+def test_the_error_for_an_expression_names_the_function_for_polars() -> None:
+    with pytest.raises(copartition.KeyTypeError, match=r"use copartition\.polars\.partition\("):
+        copartition.partition(polars.col("key"), COUNT)  # type: ignore[call-overload]
+    placed = polars.DataFrame({"key": ["a"]}).select(
+        copartition.polars.partition(polars.col("key"), COUNT, NAME)
+    )
+    assert [placed.item()] == crc32_partitions([b"a"])
+
+
+def test_the_error_for_decimals_says_to_cast_them() -> None:
+    column = pyarrow.array([Decimal(42)], pyarrow.decimal128(18, 0))
+    with pytest.raises(copartition.KeyTypeError, match=r"decimal\(18,0\): cast it to an integer"):
+        LIBRDKAFKA.partition_batch(column, key_format="long")
+    placed = LIBRDKAFKA.partition_batch(column.cast(pyarrow.int64()), key_format="long")
+    assert placed.to_pylist() == crc32_partitions([(42).to_bytes(8)])
+
+
+def test_the_error_for_a_named_argument_in_sql_gives_its_position() -> None:
+    connection = duckdb.connect()
+    copartition.duckdb.register(connection)
+    with pytest.raises(duckdb.InvalidInputException, match="In SQL, it is the fourth argument"):
+        connection.sql("SELECT kafka_partition(42, 6, key_format := 'long')").fetchall()
+    [placed] = connection.sql(f"SELECT kafka_partition(42, {COUNT}, '{NAME}', 'long')").fetchall()
+    assert list(placed) == crc32_partitions([(42).to_bytes(8)])
