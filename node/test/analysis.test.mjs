@@ -88,7 +88,7 @@ function answer({ function: name, samples, columns: names, arguments: given, tex
     case 'plan':
       return plan({ ...first, ...options })
     case 'choose_key':
-      return chooseKey(sampleRows(events), partitions, chosen)
+      return chooseKey(sampleRows(events), partitions, partitioner, chosen)
     case 'keys_for':
       return keysFor(partitions, partitioner, more)
     case 'probe_keys':

@@ -224,7 +224,7 @@ test('the analysis takes the same columns', () => {
     analysis.identify(keys, observed, 12, { weights }),
     analysis.splitKeys(keys, observed, 12),
     analysis.verify(keys, observed, 12, 'java'),
-    analysis.spread(keys, 12, 'java', { observed, weights }),
+    analysis.spread(keys, 12, 'librdkafka', { observed, weights }),
     analysis.plan({ partitions: 12, to: 24, keys, observed, weights }),
     analysis.compare([
       { name: 'a', keys, observed, partitions: 12 },

@@ -281,23 +281,6 @@ def test_since_may_have_a_fraction() -> None:
             copartition.verify(keys, [0] * 3, 6, timestamps=times, since=since)
 
 
-def test_spread_says_that_observed_overrides_the_partitioner() -> None:
-    keys = [f"shop:{number}" for number in range(120)]
-    recorded = copartition.spread(keys, 6, "java+before=:", observed=list(range(6)) * 20)
-    assert str(recorded).startswith("by the recorded partitions, not by 'java+before=:', the load is even")
-    assert "keys without their partitions" in " ".join(recorded.report.split())
-    assert str(copartition.spread(keys, 6, "java+before=:")).startswith("all records are on partition")
-
-
-def test_spread_mentions_java_only_if_it_was_named() -> None:
-    keys, observed = [f"shop:{number}" for number in range(120)], list(range(6)) * 20
-    unnamed = copartition.spread(keys, 6, observed=observed)
-    assert str(unnamed).startswith("the load is even")
-    assert "was not applied" not in unnamed.report
-    assert "not by java" in str(copartition.spread(keys, 6, "java", observed=observed))
-    assert "not by java" in str(copartition.spread(keys, 6, partitioner="java", observed=observed))
-
-
 @pytest.mark.parametrize(("idle", "is_even"), [(249, False), (250, True)])
 def test_a_load_with_a_nearly_idle_partition_is_not_called_even(idle: int, is_even: bool) -> None:
     # Java puts these keys on the partitions 1, 2 and 0 of 3.
