@@ -1,15 +1,16 @@
-//! Converts an Arrow column to Python lists, one block of rows at a time.
+//! Reads an Arrow column value by value, without creating Python objects.
 //!
-//! [`super::records`] reads every column as an iterator of Python objects. This adapter lets it
-//! read Arrow data the same way, without converting the whole column at once.
+//! [`super::records`] reads several columns in lockstep, and their arrays can end at different rows.
+//! So each column copies one block of rows at a time.
 
 use std::ops::Range;
 
 use copartition::Error;
+use copartition::column::KeyStore;
 use pyo3::exceptions::PyException;
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyList, PyString};
 
+use super::cell::Cell;
 use crate::columns::arrow::c_data::ArrowArray;
 use crate::columns::arrow::{ALL_ROWS, ArrayReader, ColumnType};
 use crate::convert::error::{self, to_py_err};
@@ -18,18 +19,24 @@ use crate::convert::error::{self, to_py_err};
 /// again for each block.
 const ROWS_PER_BLOCK: usize = 65_536;
 
-/// What a column is expected to hold, which decides the Python type of its values.
+/// What a column is expected to hold.
 #[derive(Clone, Copy)]
 pub(crate) enum ValueKind {
-    /// Keys, which become `bytes`, or `int` if the column has an integer type.
+    /// Keys, which are text, bytes or integers.
     Keys,
-    /// Integers, which become `int`.
+    /// Integers.
     Integers,
-    /// Text, which becomes `str`.
+    /// Text.
     Text,
 }
 
-/// Yields the values of an Arrow column as Python lists. Nulls become `None`.
+/// A copy of consecutive values of a column.
+enum Block {
+    Bytes(KeyStore),
+    Integers(Vec<Option<i128>>),
+}
+
+/// Yields the values of an Arrow column.
 pub(crate) struct ArrowBlocks {
     reader: ArrayReader,
     /// The column's type, read from the schema of `reader`.
@@ -37,10 +44,13 @@ pub(crate) struct ArrowBlocks {
     kind: ValueKind,
     /// The column's name in error messages.
     name: String,
-    /// The array from `reader` that is being converted.
+    /// The array from `reader` that is being copied.
     current_array: Option<ArrowArray>,
-    /// The first row of `current_array` that has not been returned yet.
+    /// The first row of `current_array` that has not been copied yet.
     next_row: usize,
+    block: Block,
+    /// The rows of `block` that have not been returned yet.
+    unread_rows: Range<usize>,
 }
 
 impl ArrowBlocks {
@@ -72,20 +82,37 @@ impl ArrowBlocks {
             ValueKind::Keys if column_type.has_integer_values() => ValueKind::Integers,
             kind => kind,
         };
-        let name = name.into();
-        Ok(Some(Self { reader, column_type, kind, name, current_array: None, next_row: 0 }))
+        Ok(Some(Self {
+            reader,
+            column_type,
+            kind,
+            name: name.into(),
+            current_array: None,
+            next_row: 0,
+            block: Block::Integers(Vec::new()),
+            unread_rows: 0..0,
+        }))
     }
 
-    /// Returns whether the column holds text, although its keys are returned as `bytes`.
-    pub(crate) fn is_text(&self) -> bool {
-        self.column_type.is_text
+    /// Returns the next value, or `None` at the end of the column.
+    #[inline]
+    pub(crate) fn next_value<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Cell<'_, 'py>>> {
+        if self.unread_rows.is_empty() {
+            self.read_block(py)?;
+        }
+        let Some(row) = self.unread_rows.next() else {
+            return Ok(None);
+        };
+        let cell = match &self.block {
+            Block::Bytes(values) if self.column_type.is_text => values.get(row).map(Cell::Text),
+            Block::Bytes(values) => values.get(row).map(Cell::Binary),
+            Block::Integers(values) => values.get(row).copied().flatten().map(Cell::Integer),
+        };
+        Ok(Some(cell.unwrap_or(Cell::Null)))
     }
 
-    /// Returns the next block of values, or `None` at the end of the column.
-    pub(crate) fn next_block<'py>(
-        &mut self,
-        py: Python<'py>,
-    ) -> PyResult<Option<Bound<'py, PyList>>> {
+    /// Replaces the block with the next one, unless the column has ended.
+    fn read_block(&mut self, py: Python<'_>) -> PyResult<()> {
         let convert_error = |error: Error| to_py_err(py, &error);
         loop {
             if let Some(array) = &self.current_array {
@@ -93,13 +120,15 @@ impl ArrowBlocks {
                 let rows = self.next_row..row_count.min(self.next_row + ROWS_PER_BLOCK);
                 if !rows.is_empty() {
                     self.next_row = rows.end;
+                    self.unread_rows = 0..rows.len();
                     // SAFETY: the array must come from `self.reader`, as `current_array` does.
-                    return unsafe { self.to_list(py, array, rows) }.map(Some);
+                    self.block = unsafe { self.copy_rows(array, rows) }.map_err(convert_error)?;
+                    return Ok(());
                 }
             }
 
             let Some(array) = py.detach(|| self.reader.next_array()).map_err(convert_error)? else {
-                return Ok(None);
+                return Ok(());
             };
             // SAFETY: the array must come from `self.reader`, which has just returned it.
             unsafe { self.validate(&array) }.map_err(convert_error)?;
@@ -131,45 +160,36 @@ impl ArrowBlocks {
         }
     }
 
-    /// Converts some rows of an array to a Python list.
+    /// Copies some rows of an array.
     ///
     /// # Safety
     ///
     /// `array` must come from `self.reader`.
-    unsafe fn to_list<'py>(
-        &self,
-        py: Python<'py>,
-        array: &ArrowArray,
-        rows: Range<usize>,
-    ) -> PyResult<Bound<'py, PyList>> {
+    unsafe fn copy_rows(&self, array: &ArrowArray, rows: Range<usize>) -> Result<Block, Error> {
         let Self { column_type, name, .. } = self;
         // `with_keys` lends the rows to a callback as byte strings, so it also serves for text. Its
         // `None` argument is the key format: the bytes stay unchanged.
-        // The outer error is about the Arrow data, and the inner error comes from Python.
         // SAFETY: `array` must have the schema that `column_type` was read from. That is the schema
         // of `self.reader`, from which the caller guarantees that the array comes.
-        let result: Result<PyResult<_>, Error> = unsafe {
+        unsafe {
             match self.kind {
-                ValueKind::Keys => column_type.with_keys(array, rows, None, name, |keys| {
-                    let to_bytes = |row| keys.get(row).map(|key| PyBytes::new(py, &key));
-                    Ok(PyList::new(py, (0..keys.len()).map(to_bytes)))
-                }),
-                ValueKind::Text => column_type.with_keys(array, rows, None, name, |texts| {
-                    let to_str = |row| {
-                        texts.get(row).map(|text| PyString::from_bytes(py, &text)).transpose()
-                    };
-                    let strings: PyResult<Vec<_>> = (0..texts.len()).map(to_str).collect();
-                    Ok(strings.and_then(|strings| PyList::new(py, strings)))
-                }),
+                ValueKind::Keys | ValueKind::Text => {
+                    column_type.with_keys(array, rows, None, name, |values| {
+                        let mut copies = KeyStore::default();
+                        for row in 0..values.len() {
+                            copies.push_encoded(values.get(row).as_deref());
+                        }
+                        Ok(Block::Bytes(copies))
+                    })
+                }
                 ValueKind::Integers => {
                     column_type.with_integers(array, rows, name, |integers, is_null| {
-                        let to_int = |row| if is_null(row) { None } else { integers.get(row) };
-                        Ok(PyList::new(py, (0..integers.len()).map(to_int)))
+                        let value = |row| if is_null(row) { None } else { integers.get(row) };
+                        Ok(Block::Integers((0..integers.len()).map(value).collect()))
                     })
                 }
             }
-        };
-        result.map_err(|error| to_py_err(py, &error))?
+        }
     }
 }
 

@@ -9,6 +9,7 @@
 //! [`login`], [`place_records`] and [`input_note`] serve the topic copier, `copartition.copy`.
 
 mod arrow_blocks;
+mod cell;
 pub(crate) mod login;
 mod options;
 mod records;

@@ -4,17 +4,19 @@
 //! `offsets`, and so on. Each column is an iterable, a NumPy array or Arrow data. [`RecordColumns`]
 //! reads them row by row, and presents them to the analysis crate as a [`RecordSource`].
 
+use std::borrow::Cow;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
-use copartition::key::{KeyFormat, KeyInput};
+use copartition::key::{KeyFormat, KeyInput, KeyValue};
 use copartition::{Error, Resolved};
 use copartition_analysis as analysis;
 use copartition_analysis::records::{InMemorySource, RecordMetadata, RecordSource, RecordWriter};
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyInt, PyIterator, PyList, PyString};
+use pyo3::types::{PyInt, PyIterator, PyString};
 
 use super::arrow_blocks::{ArrowBlocks, ValueKind};
+use super::cell::Cell;
 use crate::columns::key_batch::{import_columns_module, unwrap_pandas};
 use crate::columns::numpy::NumpyArray;
 use crate::columns::objects::{iterate_column, iterate_keys};
@@ -146,69 +148,76 @@ impl RecordReader {
     fn fill_batch(&mut self, py: Python<'_>, writer: &mut RecordWriter<'_>) -> PyResult<()> {
         py.check_signals()?;
         while !writer.is_full() {
-            let Some(key) = self.keys.next_value(py)? else {
+            if !self.write_record(py, writer)? {
                 return self.check_all_exhausted(py, writer.next_index());
-            };
-            self.write_record(&key, writer)?;
+            }
         }
         Ok(())
     }
 
-    /// Reads the values that belong to `key` from the other columns, and writes the record.
-    fn write_record(
-        &mut self,
-        key: &Bound<'_, PyAny>,
-        writer: &mut RecordWriter<'_>,
-    ) -> PyResult<()> {
-        let py = key.py();
-        let row = CurrentRow { index: writer.next_index(), keys: &self.keys };
+    /// Reads one value from each column, and writes the record. Returns false if no key is left.
+    fn write_record(&mut self, py: Python<'_>, writer: &mut RecordWriter<'_>) -> PyResult<bool> {
+        let Some(key) = self.keys.values.next(py)? else {
+            return Ok(false);
+        };
+        let row = CurrentRow { py, index: writer.next_index(), key_count: self.keys.len };
 
-        let observed = row.take_value(py, &mut self.observed)?;
-        let weight = row.take_value(py, &mut self.weights)?;
-        let label = row.take_value(py, &mut self.labels)?;
-        let offset = row.take_value(py, &mut self.offsets)?;
-        let timestamp = row.take_value(py, &mut self.timestamps)?;
-        let tombstone = row.take_value(py, &mut self.tombstones)?;
+        let observed = row.take_value(&mut self.observed)?;
+        let weight = row.take_value(&mut self.weights)?;
+        let label = row.take_value(&mut self.labels)?;
+        let offset = row.take_value(&mut self.offsets)?;
+        let timestamp = row.take_value(&mut self.timestamps)?;
+        let tombstone = row.take_value(&mut self.tombstones)?;
 
-        let partition = row.extract_integer(observed.as_ref(), "observed", 0..=i32::MAX as u32)?;
-        let weight = row.extract_integer(weight.as_ref(), "weights", 0..=i64::MAX)?;
+        let partition = row.extract_integer(observed, "observed", 0..=i32::MAX as u32)?;
+        let weight = row.extract_integer(weight, "weights", 0..=i64::MAX)?;
         let metadata = RecordMetadata {
-            offset: row.extract_integer(offset.as_ref(), "offsets", i64::MIN..=i64::MAX)?,
-            timestamp: row.extract_integer(
-                timestamp.as_ref(),
-                "timestamps",
-                i64::MIN..=i64::MAX,
-            )?,
-            tombstone: tombstone.map(|flag| row.extract_bool(&flag, "tombstones")).transpose()?,
+            offset: row.extract_integer(offset, "offsets", i64::MIN..=i64::MAX)?,
+            timestamp: row.extract_integer(timestamp, "timestamps", i64::MIN..=i64::MAX)?,
+            tombstone: row.extract_bool(tombstone, "tombstones")?,
             ..RecordMetadata::default()
         };
-        let label = label.as_ref().map(|label| row.extract_str(label, "labels")).transpose()?;
-        let argument = Argument::Row { column: &self.keys.name, index: row.index };
-        let is_arrow_text = self.keys.arrow_blocks.as_ref().is_some_and(ArrowBlocks::is_text);
-        if is_arrow_text || key.is_instance_of::<PyString>() {
-            writer.note_text_key(self.key_format);
-        }
-        let may_be_counts =
-            row.index == 0 && self.weights.is_none() && key.is_exact_instance_of::<PyInt>();
-        let key = match (self.key_format, key.cast::<PyBytes>()) {
-            // The text of an Arrow column arrives as `bytes`.
-            (Some(format), Ok(text)) if is_arrow_text => {
-                Some(encode(py, &KeyInput::Text(text.as_bytes().into()), format)?.into())
+        let label = row.extract_string(label, "labels")?;
+        let label = label.as_ref().map(|label| label.to_str()).transpose()?;
+
+        let format = self.key_format;
+        let object;
+        let key: Option<Cow<'_, [u8]>> = match (key, format) {
+            (Cell::Null, _) => None,
+            (Cell::Text(text), None) => {
+                writer.note_text_key(format);
+                Some(text.into())
             }
-            (None, _) if may_be_counts => {
-                let actual = format!("int{INTEGER_COLUMN_HINT}{WEIGHTS_SUFFIX}");
-                let expected = key_format::accepted_types(None);
-                return Err(to_py_err(
-                    py,
-                    &Error::argument_type(&argument.to_string(), expected, actual),
-                ));
+            (Cell::Text(text), Some(format)) => {
+                Some(encode(py, &KeyInput::Text(text.into()), format)?.into())
             }
-            _ => extract_optional_key(key, self.key_format, argument)?,
+            (Cell::Binary(bytes), None) => Some(bytes.into()),
+            (Cell::Integer(number), Some(format))
+                if format.takes_whole_numbers()
+                    && let Ok(number) = i64::try_from(number) =>
+            {
+                Some(encode(py, &KeyInput::Value(KeyValue::Integer(number)), format)?.into())
+            }
+            (key, _) => {
+                object = key.into_object(py)?;
+                let argument = Argument::Row { column: &self.keys.name, index: row.index };
+                let may_be_count = row.index == 0 && format.is_none() && self.weights.is_none();
+                if may_be_count && object.is_exact_instance_of::<PyInt>() {
+                    let actual = format!("int{INTEGER_COLUMN_HINT}{WEIGHTS_SUFFIX}");
+                    let expected = key_format::accepted_types(None);
+                    let error = Error::argument_type(&argument.to_string(), expected, actual);
+                    return Err(to_py_err(py, &error));
+                }
+                if object.is_instance_of::<PyString>() {
+                    writer.note_text_key(format);
+                }
+                extract_optional_key(&object, format, argument)?
+            }
         };
 
         let weight = weight.unwrap_or(1).unsigned_abs();
         writer.push(key.as_deref(), partition, weight, label, metadata);
-        Ok(())
+        Ok(true)
     }
 
     /// Checks, after the last key, that no other column has more values than there were keys.
@@ -222,8 +231,8 @@ impl RecordReader {
             &mut self.tombstones,
         ];
         for column in other_columns.into_iter().flatten() {
-            if column.next_value(py)?.is_some() {
-                let column_len = column.describe_len(key_count);
+            if column.values.next(py)?.is_some() {
+                let column_len = describe_len(column.len, key_count);
                 let error = analysis::Error::length_mismatch(&column.name, key_count, column_len);
                 return Err(input_error(py, &error));
             }
@@ -232,33 +241,48 @@ impl RecordReader {
     }
 }
 
-/// Iterates over the values of one column as Python objects.
+/// One column that is being read.
 struct ColumnReader {
     /// The column's name in error messages.
     name: String,
     /// The column's `len()`, if it has one.
     len: Option<usize>,
-    /// The iterator over the whole column or, for Arrow data, over its current block.
-    values: Py<PyIterator>,
-    /// The remaining blocks, if the column is Arrow data.
-    arrow_blocks: Option<ArrowBlocks>,
+    values: Values,
+}
+
+/// The values of a column that have not been read yet.
+enum Values {
+    Objects(Py<PyIterator>),
+    Arrow(Box<ArrowBlocks>),
+}
+
+impl Values {
+    /// Returns the next value, or `None` at the end of the column.
+    #[inline]
+    fn next<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Cell<'_, 'py>>> {
+        match self {
+            Self::Objects(iterator) => {
+                let object = iterator.bind(py).clone().next().transpose()?;
+                Ok(object.map(|it| if it.is_none() { Cell::Null } else { Cell::Object(it) }))
+            }
+            Self::Arrow(blocks) => blocks.next_value(py),
+        }
+    }
 }
 
 impl ColumnReader {
     /// Opens a column. `kind` says how to convert Arrow data and NumPy arrays. Without a `kind`,
     /// they are iterated over like any other object.
     fn open(name: &str, column: &Bound<'_, PyAny>, kind: Option<ValueKind>) -> PyResult<Self> {
-        let py = column.py();
         let len = column.len().ok();
         let column = unwrap_pandas(column, name)?;
 
-        let arrow_blocks = match kind {
-            Some(kind) => ArrowBlocks::from_py(&column, kind, name)?,
-            None => None,
-        };
-        let values = match (NumpyArray::from_py(&column)?, kind) {
-            // Start with an empty block, so that `next_value` fetches the first real block.
-            _ if arrow_blocks.is_some() => PyList::empty(py).try_iter()?,
+        if let Some(kind) = kind
+            && let Some(blocks) = ArrowBlocks::from_py(&column, kind, name)?
+        {
+            return Ok(Self { name: name.into(), len, values: Values::Arrow(Box::new(blocks)) });
+        }
+        let iterator = match (NumpyArray::from_py(&column)?, kind) {
             (Some(array), Some(ValueKind::Keys)) => array.to_key_list(name)?.try_iter()?,
             (Some(array), Some(ValueKind::Integers)) => {
                 array.to_integer_iterable(name)?.try_iter()?
@@ -271,67 +295,43 @@ impl ColumnReader {
             }
             _ => iterate_column(name, &column, "pass mapping.values(), in the order of the keys")?,
         };
-        Ok(Self { name: name.into(), len, values: values.unbind(), arrow_blocks })
+        Ok(Self { name: name.into(), len, values: Values::Objects(iterator.unbind()) })
     }
+}
 
-    /// Returns the next value, or `None` at the end of the column.
-    fn next_value<'py>(&mut self, py: Python<'py>) -> PyResult<Option<Bound<'py, PyAny>>> {
-        loop {
-            if let Some(value) = self.values.bind(py).clone().next() {
-                return value.map(Some);
-            }
-            let Some(arrow_blocks) = &mut self.arrow_blocks else {
-                return Ok(None);
-            };
-            let Some(block) = arrow_blocks.next_block(py)? else {
-                return Ok(None);
-            };
-            self.values = block.try_iter()?.unbind();
-        }
-    }
-
-    /// Describes the length of a column that is known to be longer than `exceeded_len`.
-    fn describe_len(&self, exceeded_len: u64) -> String {
-        match self.len {
-            Some(len) => len.to_string(),
-            None => format!("more than {exceeded_len}"),
-        }
+/// Describes the length of a column that is known to be longer than `exceeded_len`.
+fn describe_len(len: Option<usize>, exceeded_len: u64) -> String {
+    match len {
+        Some(len) => len.to_string(),
+        None => format!("more than {exceeded_len}"),
     }
 }
 
 /// The record that is being read. Its methods fetch and convert the values other than the key, and
-/// name the row in their errors, as in `offsets[3]`.
-struct CurrentRow<'a> {
+/// name the row in their errors, as in `offsets[3]`. A null value is converted to `None`.
+struct CurrentRow<'py> {
+    py: Python<'py>,
     index: u64,
-    keys: &'a ColumnReader,
+    /// The `len()` of the keys, if they have one.
+    key_count: Option<usize>,
 }
 
-impl CurrentRow<'_> {
-    /// Takes this row's value from a column. Returns `None` if there is no such column, or if the
-    /// value is Python's `None`.
+impl<'py> CurrentRow<'py> {
+    /// Takes this row's value from a column. If there is no such column, the value is null.
     ///
     /// # Errors
     ///
     /// `Error` with the code `input` if the column is shorter than the keys.
-    fn take_value<'py>(
-        &self,
-        py: Python<'py>,
-        column: &mut Option<ColumnReader>,
-    ) -> PyResult<Option<Bound<'py, PyAny>>> {
+    #[inline]
+    fn take_value<'a>(&self, column: &'a mut Option<ColumnReader>) -> PyResult<Cell<'a, 'py>> {
         let Some(column) = column else {
-            return Ok(None);
+            return Ok(Cell::Null);
         };
-        match column.next_value(py)? {
-            Some(value) if value.is_none() => Ok(None),
-            Some(value) => Ok(Some(value)),
-            None => {
-                let key_count = self.keys.describe_len(self.index);
-                Err(input_error(
-                    py,
-                    &analysis::Error::length_mismatch(&column.name, key_count, self.index),
-                ))
-            }
-        }
+        column.values.next(self.py)?.ok_or_else(|| {
+            let key_count = describe_len(self.key_count, self.index);
+            let error = analysis::Error::length_mismatch(&column.name, key_count, self.index);
+            input_error(self.py, &error)
+        })
     }
 
     /// Returns the name of this row's value in a column, such as `offsets[3]`.
@@ -339,38 +339,60 @@ impl CurrentRow<'_> {
         format!("{column_name}[{}]", self.index)
     }
 
+    #[inline]
     fn extract_integer<N>(
         &self,
-        value: Option<&Bound<'_, PyAny>>,
+        value: Cell<'_, 'py>,
         column_name: &str,
         range: RangeInclusive<N>,
     ) -> PyResult<Option<N>>
     where
         N: Copy + Display + PartialOrd + TryFrom<i64>,
     {
-        let Some(value) = value else {
-            return Ok(None);
-        };
         // Handle a valid value here, so that the value's name is only formatted for an error.
-        if let Integer::I64(integer) = Integer::from_py(value)?
-            && let Ok(number) = N::try_from(integer)
+        let integer = match &value {
+            Cell::Null => return Ok(None),
+            Cell::Integer(integer) => i64::try_from(*integer).ok(),
+            Cell::Object(object) => match Integer::from_py(object)? {
+                Integer::I64(integer) => Some(integer),
+                _ => None,
+            },
+            Cell::Text(_) | Cell::Binary(_) => None,
+        };
+        if let Some(number) = integer.and_then(|integer| N::try_from(integer).ok())
             && range.contains(&number)
         {
             return Ok(Some(number));
         }
-        integer::extract_in_range(value, &self.value_name(column_name), range).map(Some)
+        let object = value.into_object(self.py)?;
+        integer::extract_in_range(&object, &self.value_name(column_name), range).map(Some)
     }
 
-    fn extract_str<'v>(&self, value: &'v Bound<'_, PyAny>, column_name: &str) -> PyResult<&'v str> {
-        match value.cast::<PyString>() {
-            Ok(text) => text.to_str(),
-            Err(_) => Err(self.wrong_type_error(value, column_name, "str or None")),
+    #[inline]
+    fn extract_string(
+        &self,
+        value: Cell<'_, 'py>,
+        column_name: &str,
+    ) -> PyResult<Option<Bound<'py, PyString>>> {
+        let object = match value {
+            Cell::Null => return Ok(None),
+            Cell::Binary(utf8) => return PyString::from_bytes(self.py, utf8).map(Some),
+            value => value.into_object(self.py)?,
+        };
+        match object.cast::<PyString>() {
+            Ok(text) => Ok(Some(text.clone())),
+            Err(_) => Err(self.wrong_type_error(&object, column_name, "str or None")),
         }
     }
 
     /// Extracts a `bool` or a `numpy.bool`.
-    fn extract_bool(&self, value: &Bound<'_, PyAny>, column_name: &str) -> PyResult<bool> {
-        value.extract().map_err(|_| self.wrong_type_error(value, column_name, "bool or None"))
+    #[inline]
+    fn extract_bool(&self, value: Cell<'_, 'py>, column_name: &str) -> PyResult<Option<bool>> {
+        if matches!(value, Cell::Null) {
+            return Ok(None);
+        }
+        let object = value.into_object(self.py)?;
+        object.extract().map_err(|_| self.wrong_type_error(&object, column_name, "bool or None"))
     }
 
     fn wrong_type_error(
