@@ -22,6 +22,9 @@ ROWS = 10_000
 
 BYTES_TYPES = (bytes, bytearray, memoryview)
 
+# JSON has each value of these types. Checking for them is far faster than for an abstract class.
+PLAIN_TYPES = frozenset({str, int, bool, type(None)})
+
 # The analysis reads an object with this field as the bytes whose hex it holds.
 BYTES_TAG = "\0hex"
 
@@ -52,9 +55,13 @@ def rows(events: Any) -> Iterator[Any]:
 
 def known(value: Any) -> Any:
     """Leaves out lists, which cannot be keys, and NaN and infinity, which JSON does not have."""
-    if not isinstance(value, Mapping):
+    if not isinstance(value, (dict, Mapping)):
         return value
-    return {name: known(it) for name, it in value.items() if is_known(it)}
+    return {
+        name: it if type(it) in PLAIN_TYPES else known(it)
+        for name, it in value.items()
+        if type(it) in PLAIN_TYPES or is_known(it)
+    }
 
 
 def is_known(value: object) -> bool:
