@@ -161,17 +161,18 @@ function splitNameAndOptions(partitioner, options) {
  * @param {any} records
  */
 function recordsToColumns(records) {
-  const copies = list(records, copyRecord)
-  const first = copies?.[0]
+  // Only an iterator can reuse one object for several records, so those of an array need no copies.
+  const rows = list(records, Array.isArray(records) ? (record) => record : copyRecord)
+  const first = rows?.[0]
   // If no record has the field `key`, these are probably other objects, which would otherwise all
   // count as records with a null key. `Object()` lets `in` accept a primitive.
-  if (isObject(first) && !copies?.some((record) => 'key' in Object(record))) {
+  if (isObject(first) && !rows?.some((record) => 'key' in Object(record))) {
     const message = `records must have a key, got one with ${Object.keys(first)}`
     throw Object.assign(new TypeError(message), { code: 'key_type' })
   }
 
   /** @param {(record: any) => unknown} getField */
-  const column = (getField) => copies?.map(getField)
+  const column = (getField) => rows?.map(getField)
   /** @param {unknown} value kafkajs has offsets and timestamps as strings. */
   const parseIfString = (value) => (typeof value === 'string' ? BigInt(value) : value)
   return {
