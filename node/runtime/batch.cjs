@@ -111,8 +111,12 @@ function mapShortArray(keys, options, handle, compute, computeFormatted) {
   const results = createArray(length)
   for (let row = 0; row < length; row++) {
     const key = keys[row]
-    // A null key has no hash. Its error would take longer than a native batch.
-    if (compute === hash && (key === null || key === undefined)) return undefined
+    if (compute === hash && (key === null || key === undefined)) {
+      // Until one key has been hashed, it is unknown whether the partitioner has a hash at all.
+      if (row === 0) return undefined
+      results[row] = null
+      continue
+    }
     try {
       results[row] =
         format === undefined ? compute(key, handle) : computeFormatted(key, handle, format)

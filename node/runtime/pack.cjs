@@ -22,6 +22,9 @@ const encodeInto = encoder?.encodeInto
 // Less than the longest string of V8.
 const MOST_BYTES = 2 ** 28
 
+// Longer strings that are not ASCII are converted faster one by one.
+const MAX_MEAN_UTF16_LENGTH = 256
+
 // V8 answers this at once for a string that has only Latin-1 characters.
 const BEYOND_LATIN1 = /[^\0-\xff]/
 
@@ -61,6 +64,7 @@ function pack(keys, start, end, takesIntegers) {
     // Other characters have more bytes than UTF-16 units.
     const isAscii =
       encodeInto && !BEYOND_LATIN1.test(text) && apply(encodeInto, encoder, [text, data]).read === text.length
+    if (!isAscii && bytes > parts.length * MAX_MEAN_UTF16_LENGTH) return
     if (!isAscii) return { form: 'utf16', text, offsets, validity }
   } else {
     for (let row = 0; row < parts.length; row++) {

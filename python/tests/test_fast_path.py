@@ -1,4 +1,4 @@
-"""Tests the fast path of `partition` and `Partitioner.partition` (see `raw/fast_path.rs`).
+"""Tests the fast path of the calls for one key (see `raw/fast_path.rs`).
 
 The fast path must handle common calls itself, with the same results as its fallback, the regular
 pyo3 function. `_calls_passed_on()` counts the calls that used the fallback.
@@ -27,6 +27,7 @@ def test_common_calls_take_the_fast_path_and_match_the_fallback(
             partitioner=name, partitions=997, key=key, **keywords
         ),
         lambda **keywords: partitioner.partition(key, **keywords),
+        lambda **keywords: partitioner.hash(key, **keywords),
     ]
     for call in calls:
         fallback_calls = _calls_passed_on()
@@ -69,5 +70,6 @@ def test_a_key_with_a_format_takes_the_fast_path(key: Any, key_format: Any) -> N
     fallback_calls = _calls_passed_on()
     assert partitioner.partition(key, key_format=key_format) == partition
     assert copartition.partition(key, 997, key_format=key_format) == partition
+    assert partitioner.hash(key, key_format=key_format) == key_hash
     assert copartition.murmur2(key, key_format=key_format) == key_hash
     assert _calls_passed_on() == fallback_calls

@@ -1,5 +1,5 @@
-//! Fast paths for the calls that are made for every record: `partition`, `Partitioner.partition`
-//! and the hash functions.
+//! Fast paths for the calls that are made for every record: `partition`, `Partitioner.partition`,
+//! `Partitioner.hash` and the hash functions.
 //!
 //! pyo3's argument handling takes longer than hashing a short key. So when the module is loaded,
 //! [`install`] replaces each of them with a plain C function, [`trampoline`]. That function
@@ -42,7 +42,7 @@ fn _calls_passed_on() -> u64 {
     FALLBACK_CALLS.get()
 }
 
-/// Replaces `partition`, `Partitioner.partition` and the hash functions with their fast paths.
+/// Replaces each function and method that has a fast path.
 ///
 /// # Safety
 ///
@@ -58,7 +58,8 @@ pub(crate) unsafe fn install(module: &Bound<'_, PyModule>) -> PyResult<()> {
         replace_function::<Crc32Function>(module)?;
         replace_function::<Fnv1aFunction>(module)?;
         replace_function::<KafkajsLegacyFunction>(module)?;
-        replace_method(module.py())
+        replace_method::<PartitionMethod>(module.py())?;
+        replace_method::<HashMethod>(module.py())
     }
 }
 
@@ -84,19 +85,19 @@ unsafe fn replace_function<T: FastPath>(module: &Bound<'_, PyModule>) -> PyResul
     module.setattr(T::NAME, function)
 }
 
-/// Replaces the method `Partitioner.partition`.
+/// Replaces the method of `Partitioner` that `T` names.
 ///
 /// # Safety
 ///
-/// `Partitioner.partition` must still be the method that pyo3 generated.
-unsafe fn replace_method(py: Python<'_>) -> PyResult<()> {
+/// The class's attribute must still be the method that pyo3 generated.
+unsafe fn replace_method<T: FastPath>(py: Python<'_>) -> PyResult<()> {
     // The C API only reveals the C function of a bound method, so an instance is needed. Creating
     // it also puts the default partitioner into the name cache.
     let class = py.get_type::<Partitioner>();
     let instance = class.call1((copartition::Partitioner::DEFAULT_NAME, 1))?;
-    let fallback = instance.getattr("partition")?;
-    // SAFETY: `fallback` must be pyo3's `Partitioner.partition`, which the caller guarantees.
-    let definition = unsafe { define_trampoline::<PartitionMethod>(&fallback) }?;
+    let fallback = instance.getattr(T::NAME)?;
+    // SAFETY: `fallback` must be pyo3's method, which the caller guarantees.
+    let definition = unsafe { define_trampoline::<T>(&fallback) }?;
 
     // SAFETY: `PyDescr_NewMethod` needs a type object, which `class` is, and a definition that
     // outlives the method; the definition is never freed. It returns a new reference, or NULL with
@@ -104,7 +105,7 @@ unsafe fn replace_method(py: Python<'_>) -> PyResult<()> {
     let method = unsafe {
         Bound::from_owned_ptr_or_err(py, ffi::PyDescr_NewMethod(class.as_type_ptr(), definition))?
     };
-    class.setattr("partition", method)
+    class.setattr(T::NAME, method)
 }
 
 /// The arguments of a call, as [`CALLING_CONVENTION`] passes them.
@@ -179,6 +180,36 @@ impl FastPath for PartitionMethod {
             let this = Borrowed::from_ptr(call.py, call.receiver).cast_unchecked::<Partitioner>();
             let this = this.get();
             keyed_partition(call.py, this.partitioner, key, format, this.partition_count)
+        }
+    }
+}
+
+/// The fast path of `Partitioner.hash(key, key_format=...)`.
+struct HashMethod;
+
+impl FastPath for HashMethod {
+    const NAME: &str = "hash";
+
+    fn fallback() -> &'static OnceLock<PyCFunctionFastWithKeywords> {
+        static FALLBACK: OnceLock<PyCFunctionFastWithKeywords> = OnceLock::new();
+        &FALLBACK
+    }
+
+    #[inline]
+    unsafe fn try_call(call: &CallArguments<'_, '_>) -> Option<u32> {
+        // SAFETY: the caller guarantees that these are the arguments of the current call, during
+        // which Python keeps them and the receiver alive. The receiver must be a `Partitioner`,
+        // which the method descriptor has checked.
+        unsafe {
+            let (key, format) = call.key_and_format()?;
+            let this = Borrowed::from_ptr(call.py, call.receiver).cast_unchecked::<Partitioner>();
+            let partitioner = this.get().partitioner;
+            let format = match format {
+                Some(name) => Some(find_key_format(call.py, name)?),
+                None => None,
+            };
+            partitioner.check_key_format(format.unwrap_or_default()).ok()?;
+            with_key_bytes(call.py, key, format, |bytes| partitioner.hash(bytes).ok())
         }
     }
 }
