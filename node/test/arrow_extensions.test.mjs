@@ -66,6 +66,14 @@ test('the stored bytes are the keys with keyFormat uuid-bytes, or without a know
   }
 })
 
+test('Spring Cloud Stream takes a column of arrow.uuid only as text', () => {
+  const spring = new Partitioner('spring-cloud-stream', 1000)
+  const ids = makeTable(uuidVector, 'arrow.uuid').slice(1)
+  assert.throws(() => spring.partitionBatch(ids, { column }), /not that of a UUID/)
+  const placed = spring.partitionBatch(ids, { column, keyFormat: 'utf8' })
+  assert.deepEqual(placed, spring.partitionBatch(sentByJava.slice(1)))
+})
+
 test('an extension type whose values cannot be keys is rejected', () => {
   const hugeInts = makeTable(
     uuidVector,

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { key, murmur2, Partitioner, partition, plan, spread, verify } from 'copartition'
+import { explain, key, murmur2, Partitioner, partition, plan, spread, verify } from 'copartition'
 import { requireDev, vectors } from './checkout.mjs'
 
 const arrow = requireDev('apache-arrow')
@@ -123,6 +123,20 @@ test('the error of a short array names the row', () => {
   assert.throws(() => java.partitionBatch(keys, { keyFormat: 'int' }), /key 1 of the batch$/)
 })
 
+test('a null key has no hash, wherever it is in a short array', () => {
+  const hash = kafkajsMurmur2(Buffer.from('a')) >>> 0
+  assert.deepEqual(java.hashBatch(['a', null, undefined, 'a']), [hash, null, null, hash])
+  assert.deepEqual(java.hashBatch([null, 'a']), [null, hash])
+  assert.throws(() => new Partitioner('kafka-go', 6).hashBatch([null]), { code: 'no_hash' })
+})
+
+test('long text that is not ASCII is placed like each of its keys', () => {
+  for (const length of [256, 257]) {
+    const keys = Array.from({ length: 200 }, (_, row) => `é${row}`.padEnd(length, 'x'))
+    assert.deepEqual(java.partitionBatch(keys), keys.map(javaPartition))
+  }
+})
+
 test('options that change between two calls are read again', () => {
   const options = { keyFormat: 'long' }
   assert.equal(java.partition(42, options), javaPartition([0, 0, 0, 0, 0, 0, 0, 42]))
@@ -182,6 +196,14 @@ test('Spring Cloud Stream refuses the format of an object, and takes a String', 
   const name = 'spring-cloud-stream'
   assertEveryCallRefuses(42, 'long', /use key format utf8/, name)
   assertEveryCallRefuses(UUID, 'uuid', /use key format utf8/, name)
+  const spring = new Partitioner(name, 12)
+  for (const value of [300, 300n, true]) {
+    assert.throws(() => partition(value, 12, name), /only that of a String/)
+    assert.throws(() => spring.partition(value), /only that of a String/)
+    assert.throws(() => spring.hash(value), /only that of a String/)
+  }
+  const explained = explain(300, 12, { keyFormat: 'long' }).answers
+  assert.equal(explained.find((it) => it.partitioner === name).partition, null)
 
   const answers = JSON.parse(readFileSync(join(vectors, `${name}.json`), 'utf8'))
   const placed = answers.partitions.map((count) => partition(1, count, name, { keyFormat: 'utf8' }))

@@ -172,6 +172,23 @@ def test_spring_refuses_the_format_of_an_object(key: Any, key_format: str) -> No
     assert_every_call_refuses(key, key_format, "use key format utf8", "spring-cloud-stream")
 
 
+@pytest.mark.parametrize("key", [300, np.int64(300), 2**64, True])
+def test_spring_suggests_no_serializer_for_an_object(key: Any) -> None:
+    spring = Partitioner("spring-cloud-stream", 12)
+    for call in (spring.partition, spring.hash, lambda it: copartition.partition(it, 12, spring.name)):
+        with pytest.raises(KeyTypeError, match="only that of a String"):
+            call(key)
+
+
+def test_explain_gives_spring_a_partition_only_for_text() -> None:
+    def find_partition(key_format: Any) -> int | None:
+        answers = copartition.explain(300, 12, key_format=key_format).answers
+        return next(it.partition for it in answers if it.partitioner == "spring-cloud-stream")
+
+    assert find_partition("long") is None
+    assert find_partition("utf8") == copartition.partition("300", 12, "spring-cloud-stream")
+
+
 def test_spring_takes_a_number_that_is_a_string() -> None:
     answers = json.loads((VECTORS / "spring-cloud-stream.json").read_bytes())
     [row] = [row for row in answers["rows"] if row["key"] == b"1".hex()]

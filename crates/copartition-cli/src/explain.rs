@@ -53,7 +53,11 @@ pub(crate) fn run(args: &ExplainArgs, output: &mut Output) -> CliResult {
         None => (args.key.to_bytes()?, args.key.to_cli_arguments(args.display.redact, &count_flag)),
     };
 
-    let options = ExplainOptions { all: args.all, key_display: args.display.to_key_display() };
+    let options = ExplainOptions {
+        all: args.all,
+        key_format: args.key.format.key_format,
+        key_display: args.display.to_key_display(),
+    };
     let result = options.run(key.as_deref(), args.count.parse()?);
 
     let mut report = ReportArgs::without_list(&args.format, &args.html, &args.display);

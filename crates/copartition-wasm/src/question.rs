@@ -148,7 +148,8 @@ fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dy
     match serde_json::from_slice(request)? {
         Question::Explain { key, key_format, partitions } => {
             let key = key.map(|key| encode_key(&key, key_format.as_deref())).transpose()?;
-            let options = ExplainOptions { all: true, ..Default::default() };
+            let key_format = parse_key_format(key_format.as_deref())?;
+            let options = ExplainOptions { all: true, key_format, ..Default::default() };
             let result = options.run(key.as_deref(), parse_partition_count(&partitions)?);
             serialize_response(&result, Some(result.clients_by_partition()))
         }

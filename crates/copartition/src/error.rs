@@ -245,13 +245,13 @@ impl Error {
         Self::new(id, format!("ambiguous {kind} {:?}, {hint}", truncate_name(name)))
     }
 
-    /// Creates the error for a key format whose bytes a partitioner does not hash.
+    /// Creates the error for a key whose bytes a partitioner does not hash, described as in "a UUID".
     #[cold]
-    pub(crate) fn object_is_hashed(partitioner: &str, format: &str) -> Self {
+    pub(crate) fn object_is_hashed(partitioner: &str, key_description: &str) -> Self {
         let message = format!(
-            "{partitioner} hashes the partition key's hashCode, not the bytes of key format \
-             {format}. Only the hashCode of a String is computed: if your partition key is one, use \
-             key format utf8"
+            "{partitioner} hashes the partition key's hashCode, and only that of a String is \
+             computed, not that of {key_description}. If your partition key is a String, pass it \
+             as text or use key format utf8"
         );
         Self::new(ErrorId::KeyType, message)
     }

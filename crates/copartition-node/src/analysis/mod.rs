@@ -223,7 +223,8 @@ fn explain(key: Value<'_>, partitions: Count, options: Value<'_>) -> napi::Resul
     run_to_json(key.env, || {
         let (format, options) = read_options(options, |reader| {
             let format = key_format::read_option(reader)?;
-            Ok((format, ExplainOptions { all: reader.get_flag(c"all")?, ..Default::default() }))
+            let (all, key_format) = (reader.get_flag(c"all")?, format.unwrap_or_default());
+            Ok((format, ExplainOptions { all, key_format, ..Default::default() }))
         })?;
 
         let mut buffer = KeyBuffer::new();

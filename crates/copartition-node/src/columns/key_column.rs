@@ -99,6 +99,9 @@ impl<'env> KeyColumn<'env> {
         let storage = if let Some(column_name) = column_name {
             let vector = arrow::get_column(keys, column_name)?;
             let extension = arrow::read_extension_type(keys, column_name)?;
+            if extension == ArrowExtension::Uuid {
+                partitioner.check_key_format(format.unwrap_or(KeyFormat::Uuid))?;
+            }
             ColumnStorage::detect(helpers, vector, extension)?
         } else {
             ColumnStorage::detect(helpers, keys, ArrowExtension::Storage)?

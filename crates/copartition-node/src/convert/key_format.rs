@@ -40,6 +40,24 @@ pub(crate) fn read_index_for(
     Ok(format)
 }
 
+/// Returns the error for a key that could not be read for `partitioner`.
+///
+/// For a number or a boolean, `error` suggests a serializer. If the partitioner does not hash that
+/// serializer's bytes, the result says so instead.
+#[cold]
+pub(crate) fn key_error_for(
+    partitioner: &Partitioner,
+    key: Value<'_>,
+    error: CallError,
+) -> CallError {
+    let format = match key.value_type() {
+        Ok(ValueType::Number | ValueType::BigInt) => KeyFormat::Long,
+        Ok(ValueType::Boolean) => KeyFormat::Boolean,
+        _ => return error,
+    };
+    partitioner.check_key_format(format).err().map_or(error, CallError::from)
+}
+
 /// Returns `format` if it can encode keys that are numbers.
 ///
 /// # Errors

@@ -21,6 +21,7 @@ use napi::Callback;
 use napi::bindgen_prelude::{Env, JsObjectValue, Null, Object, sys};
 
 use crate::convert::error::{CallError, throw_on_error};
+use crate::convert::key_format::key_error_for;
 use crate::convert::text::KeyBuffer;
 use crate::convert::value::Value;
 use crate::convert::{handle, key, partition_count};
@@ -34,8 +35,9 @@ fn partition([key, partitions, handle]: [Value<'_>; 3]) -> Result<Option<u32>, C
     let mut buffer = KeyBuffer::new();
     // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
     // core cannot call JavaScript.
-    let key = unsafe { key::read_optional(key, &mut buffer) }?;
-    Ok(partitioner.partition(key, count)?)
+    let bytes = unsafe { key::read_optional(key, &mut buffer) }
+        .map_err(|error| key_error_for(partitioner, key, error))?;
+    Ok(partitioner.partition(bytes, count)?)
 }
 
 /// Implements the method `partition` of the class `Partitioner`, whose [`handle`] includes the
@@ -46,8 +48,9 @@ fn partitioner_partition([key, handle]: [Value<'_>; 2]) -> Result<Option<u32>, C
     let mut buffer = KeyBuffer::new();
     // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
     // core cannot call JavaScript.
-    let key = unsafe { key::read_optional(key, &mut buffer) }?;
-    Ok(partitioner.partition(key, count)?)
+    let bytes = unsafe { key::read_optional(key, &mut buffer) }
+        .map_err(|error| key_error_for(partitioner, key, error))?;
+    Ok(partitioner.partition(bytes, count)?)
 }
 
 /// Implements the method `hash` of the class `Partitioner`.
@@ -56,8 +59,9 @@ fn partitioner_hash([key, handle]: [Value<'_>; 2]) -> Result<u32, CallError> {
     let mut buffer = KeyBuffer::new();
     // SAFETY: no JavaScript may run while the key is borrowed. Only the core uses the key, and the
     // core cannot call JavaScript.
-    let key = unsafe { key::read_required(key, &mut buffer) }?;
-    Ok(partitioner.hash(key)?)
+    let bytes = unsafe { key::read_required(key, &mut buffer) }
+        .map_err(|error| key_error_for(partitioner, key, error))?;
+    Ok(partitioner.hash(bytes)?)
 }
 
 /// Implements `murmur2(key)` and the package's other hash functions.

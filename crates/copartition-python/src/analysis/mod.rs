@@ -235,8 +235,10 @@ pub(crate) fn explain(
     all: bool,
 ) -> PyResult<AnalysisOutput> {
     let count = partition_count::extract(partitions)?;
-    let bytes = extract_optional_key(key, key_format::extract(key_format)?, Argument::Key)?;
-    let options = ExplainOptions { all, ..Default::default() };
+    let format = key_format::extract(key_format)?;
+    let bytes = extract_optional_key(key, format, Argument::Key)?;
+    let options =
+        ExplainOptions { all, key_format: format.unwrap_or_default(), ..Default::default() };
     compute_output(key.py(), NO_INPUT_NAME, || Ok(options.run(bytes.as_deref(), count)))
 }
 

@@ -73,17 +73,25 @@ impl<'py> KeyBatch<'py> {
             return Self::from_iterable(keys, format);
         }
 
-        match Library::detect(keys)? {
-            None => Self::from_container(keys, column, format),
-            Some(Library::Pandas) => Self::from_pandas(keys, column, format),
+        let batch = match Library::detect(keys)? {
+            None => Self::from_container(keys, column, format)?,
+            Some(Library::Pandas) => Self::from_pandas(keys, column, format)?,
             Some(Library::PolarsOrPyarrow) => {
                 let output_kind = OutputKind::LibraryColumn {
                     keys: keys.clone(),
                     column_name: column.map(Into::into),
                 };
-                Ok(Self { output_kind, ..Self::from_container(keys, column, format)? })
+                Self { output_kind, ..Self::from_container(keys, column, format)? }
             }
+        };
+
+        if let KeySource::Arrow(_, column_type) = &batch.source
+            && column_type.has_uuid_values()
+        {
+            let format = format.unwrap_or(KeyFormat::Uuid);
+            partitioner.check_key_format(format).map_err(|error| to_py_err(keys.py(), &error))?;
         }
+        Ok(batch)
     }
 
     /// Opens a pandas object. If it is a `DataFrame`, the column is selected in Python first.

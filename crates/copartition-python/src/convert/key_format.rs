@@ -46,6 +46,26 @@ pub(crate) fn extract_for(
     Ok(Some(format))
 }
 
+/// Returns the error for a key that could not be converted for `partitioner`.
+///
+/// For a number or a `bool`, `error` suggests a serializer. If the partitioner does not hash that
+/// serializer's bytes, the result says so instead.
+#[cold]
+pub(crate) fn key_error_for(
+    partitioner: &Partitioner,
+    key: &Bound<'_, PyAny>,
+    error: PyErr,
+) -> PyErr {
+    let format = if key.extract::<bool>().is_ok() {
+        KeyFormat::Boolean
+    } else if matches!(Integer::from_py(key), Ok(Integer::I64(_) | Integer::TooLarge(_))) {
+        KeyFormat::Long
+    } else {
+        return error;
+    };
+    partitioner.check_key_format(format).err().map_or(error, |it| to_py_err(key.py(), &it))
+}
+
 fn find_by_name(argument: &Bound<'_, PyAny>) -> PyResult<KeyFormat> {
     let name = extract_str(argument, "key_format")?;
     KeyFormat::from_option("key_format", name)

@@ -16,6 +16,7 @@ use crate::columns::key_batch::KeyBatch;
 use crate::convert::argument::{Argument, keep_explicit_none};
 use crate::convert::error::{to_py_err, type_error, type_name};
 use crate::convert::key::{extract_optional_key, extract_required_key};
+use crate::convert::key_format::key_error_for;
 use crate::convert::text::{extract_name, extract_str};
 use crate::convert::{key_format, partition_count};
 use crate::raw::name_cache;
@@ -64,7 +65,8 @@ pub(crate) fn partition(
         None => find_partitioner(key.py(), copartition::Partitioner::DEFAULT_NAME)?,
     };
     let format = key_format::extract_for(partitioner, key_format)?;
-    let bytes = extract_optional_key(key, format, Argument::Key)?;
+    let bytes = extract_optional_key(key, format, Argument::Key)
+        .map_err(|error| key_error_for(partitioner, key, error))?;
     partitioner.partition(bytes.as_deref(), count).map_err(|error| to_py_err(key.py(), &error))
 }
 
@@ -156,7 +158,8 @@ impl Partitioner {
             )));
         }
         let format = key_format::extract_for(self.partitioner, key_format)?;
-        let bytes = extract_optional_key(key, format, Argument::Key)?;
+        let bytes = extract_optional_key(key, format, Argument::Key)
+            .map_err(|error| key_error_for(self.partitioner, key, error))?;
         self.partitioner
             .partition(bytes.as_deref(), self.partition_count)
             .map_err(|error| to_py_err(key.py(), &error))
@@ -169,10 +172,12 @@ impl Partitioner {
     ///
     /// >>> copartition.Partitioner('java', 12).hash('kafka')
     /// 3496464228
+    // `raw/fast_path.rs` replaces this method, and falls back to it for uncommon calls.
     #[pyo3(signature = (key, /, *, key_format = None))]
     fn hash(&self, key: &Bound<'_, PyAny>, key_format: Option<&Bound<'_, PyAny>>) -> PyResult<u32> {
         let format = key_format::extract_for(self.partitioner, key_format)?;
-        let bytes = extract_required_key(key, format, Argument::Key)?;
+        let bytes = extract_required_key(key, format, Argument::Key)
+            .map_err(|error| key_error_for(self.partitioner, key, error))?;
         self.partitioner.hash(&bytes).map_err(|error| to_py_err(key.py(), &error))
     }
 

@@ -111,3 +111,12 @@ def test_the_error_for_a_named_argument_in_sql_gives_its_position() -> None:
         connection.sql("SELECT kafka_partition(42, 6, key_format := 'long')").fetchall()
     [placed] = connection.sql(f"SELECT kafka_partition(42, {COUNT}, '{NAME}', 'long')").fetchall()
     assert list(placed) == crc32_partitions([(42).to_bytes(8)])
+
+
+def test_spring_takes_a_uuid_column_only_as_text() -> None:
+    spring = copartition.Partitioner("spring-cloud-stream", COUNT)
+    column = pyarrow.array(list(UUIDS), pyarrow.uuid())
+    with pytest.raises(copartition.KeyTypeError, match=r"not that of a UUID\. .* key format utf8"):
+        spring.partition_batch(column)
+    placed = spring.partition_batch(column, key_format="utf8")
+    assert placed.to_pylist() == spring.partition_batch(list(UUIDS.values()))

@@ -3,6 +3,7 @@
 mod report;
 mod result;
 
+use copartition::key::KeyFormat;
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Partitioner, RULES, Rule, Usage};
 
 pub use self::result::{
@@ -19,6 +20,9 @@ pub struct ExplainOptions {
     /// Whether to include the partitioners of retired clients and of hand-written ports, and each
     /// rule under its own name.
     pub all: bool,
+    /// The format that gave the key's bytes. A client that does not hash keys in that format gets no
+    /// partition.
+    pub key_format: KeyFormat,
     /// How keys are shown.
     pub key_display: KeyDisplay,
 }
@@ -45,7 +49,10 @@ impl ExplainOptions {
                 continue;
             }
 
-            let input = RuleInput::from_key(partitioner, key);
+            let input = match partitioner.check_key_format(self.key_format) {
+                Ok(()) => RuleInput::from_key(partitioner, key),
+                Err(_) => RuleInput::Missing,
+            };
             let placement = input.place(partitioner, partition_count);
             answers.push(PartitionerAnswer {
                 partitioner,

@@ -141,6 +141,11 @@ impl ColumnType {
         matches!(self.dictionary.unwrap_or(self.layout), ValueLayout::Integer(_))
     }
 
+    /// Returns whether the column's values, after any dictionary lookup, have the UUID type.
+    pub(crate) fn has_uuid_values(&self) -> bool {
+        self.dictionary.unwrap_or(self.layout) == ValueLayout::Uuid
+    }
+
     /// Rejects Polars' `Object` dtype. Call this only for a column that Polars has exported.
     ///
     /// Polars has no fixed-size binary type. It uses that layout for the memory addresses of Python
