@@ -175,7 +175,11 @@ def test_spring_refuses_the_format_of_an_object(key: Any, key_format: str) -> No
 @pytest.mark.parametrize("key", [300, np.int64(300), 2**64, True])
 def test_spring_suggests_no_serializer_for_an_object(key: Any) -> None:
     spring = Partitioner("spring-cloud-stream", 12)
-    for call in (spring.partition, spring.hash, lambda it: copartition.partition(it, 12, spring.name)):
+    for call in (
+        spring.partition,
+        spring.hash,
+        lambda it: copartition.partition(it, 12, spring.name),
+    ):
         with pytest.raises(KeyTypeError, match="only that of a String"):
             call(key)
 

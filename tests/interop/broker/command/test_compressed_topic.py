@@ -136,7 +136,7 @@ class RecordingBroker(DistantBroker):
 
 
 def open_sockets(process):
-    """Returns the ids of a process's sockets. Each new connection, and so each login, has another."""
+    """Returns the ids of a process's sockets. Each new connection or login has another."""
     links = set()
     for file in Path(f"/proc/{process.pid}/fd").iterdir():
         with contextlib.suppress(FileNotFoundError):
@@ -150,7 +150,9 @@ def test_watch_reads_each_topic_with_its_own_fetch_size():
             busy = new_topic_on(broker, admin, "busy", 6)
             expanding = new_topic_on(broker, admin, "expanding", 1)
         draw = random.Random(1).randbytes
-        send(busy, ({"key": str(n), "value": draw(500)} for n in range(20_000)), {"batch.size": 9000})
+        send(
+            busy, ({"key": str(n), "value": draw(500)} for n in range(20_000)), {"batch.size": 9000}
+        )
         send_expanding(expanding, 200)
         total = 20_200
 

@@ -160,7 +160,9 @@ def _describe_unrecognized(unrecognized: list[str], arguments: list[str]) -> str
 
     message = f"unrecognized arguments: {' '.join(shown)}"
     if "--partitions" in shown or "-n" in shown:
-        message += "\nThe copier creates no topic: create NEW with the partition count that you want."
+        message += (
+            "\nThe copier creates no topic: create NEW with the partition count that you want."
+        )
     elif "..." in shown:
         message += (
             "\nValues are hidden, because they may be passwords. Pass BOOTSTRAP OLD NEW, and"

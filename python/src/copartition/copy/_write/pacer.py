@@ -66,7 +66,7 @@ class TransactionPacer:
                 return
 
             # With uneven sizes, the estimate below is far too high, so refilling as soon as it fits
-            # would keep the queue nearly empty. The queue then drains further, and is refilled whole.
+            # would keep the queue nearly empty. So it drains further, and is refilled whole.
             refill_share = 1.0
             if queued_bytes > self._window:
                 mean_record = total_bytes / (self.count - first_count)
