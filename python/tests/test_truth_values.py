@@ -53,8 +53,8 @@ def test_a_history_with_times_reports_the_records_that_it_could_not_date() -> No
     old = sum(partition >= 6 for partition in grown)
     history = "6,12@100"
     undated = copartition.verify(KEYS, JAVA, 12, history=history)
-    assert (undated.passed, undated.undated_records) == (True, old)
-    assert f"not checked for {old} " in str(undated)
+    assert (undated.passed, undated.undated_records) == (None, old)
+    assert f"{old} of 200 records fit only an earlier partition count" in str(undated)
     for found in (
         copartition.verify(KEYS, JAVA, 12, history=history, timestamps=[99] * 200),
         copartition.verify(KEYS, JAVA, 12, history="6,12"),

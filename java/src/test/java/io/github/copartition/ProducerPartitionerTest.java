@@ -254,7 +254,7 @@ final class ProducerPartitionerTest {
                     setting,
                     "maxwell");
             assertRefused(
-                    "copartition." + setting + ": unknown partitioner \"benthos\", it stands for",
+                    "copartition." + setting + ": ambiguous partitioner \"benthos\", it stands",
                     setting,
                     "benthos");
         }
