@@ -26,10 +26,14 @@ const WASM_MODULES: [(&str, &[&str], &[&str]); 2] = [
     ("copartition.wasm", &[], &[]),
     (
         "copartition-keys.wasm",
-        &["--no-default-features", "--features=copartition/small-tables"],
+        &["--no-default-features", "--features=copartition/small-tables", COMPACT_SHA2_OPTION],
         &MIN_SIZE_OPTIONS,
     ),
 ];
+
+/// The cargo option that keeps the crate sha2 from unrolling its rounds, which would add 7 kB.
+const COMPACT_SHA2_OPTION: &str =
+    r#"--config=target.wasm32-unknown-unknown.rustflags=['--cfg=sha2_backend_soft="compact"']"#;
 
 /// The rustc options for the module that the page waits for. A call is small in WebAssembly, so LLVM
 /// inlines too much by default, and two of its loop optimizations add code too.

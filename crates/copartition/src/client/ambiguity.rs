@@ -63,11 +63,8 @@ fn version_choices(name: &ClientName<'_>) -> Option<String> {
         return None;
     }
 
-    let mut rows: Vec<&Client> = earlier_rows(name, newest).chain([newest]).collect();
-    rows.sort_by(|left, right| {
-        version::order(left.since.unwrap_or("0"), right.since.unwrap_or("0"))
-    });
-    let ranges: Vec<String> = rows.iter().map(|row| row.versions()).collect();
+    let ranges: Vec<String> =
+        earlier_rows(name, newest).chain([newest]).map(Client::versions).collect();
     // The 2 of MirrorMaker 2 is a part of its name, and not a version of Kafka.
     let current = if newest.name == "mirrormaker" { "MirrorMaker 2" } else { "the newest release" };
     Some(format!(
