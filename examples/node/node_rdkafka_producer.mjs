@@ -18,4 +18,6 @@ for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', n
   if (error) throw error
   console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${partition}`)
 }
+// The client can crash if it polls while it disconnects.
+producer.setPollInterval(0)
 producer.disconnect()

@@ -67,6 +67,8 @@ for (const client of CLIENTS) {
       )
       assert.equal(named.partition, 6)
       assert.throws(() => producer.produce(topic, N, value, 'user-3'), { code: -190 })
+      // The client can crash if it polls while it disconnects.
+      producer.setPollInterval(0)
       await new Promise((resolve) => producer.disconnect(resolve))
     })
   }

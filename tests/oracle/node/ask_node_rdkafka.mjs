@@ -40,6 +40,8 @@ await answer({
     return placed(keys, `t${n}`)
   },
 })
+// The client can crash if it polls while it disconnects.
+producer.setPollInterval(0)
 producer.disconnect()
 
 function placed(keys, topic) {

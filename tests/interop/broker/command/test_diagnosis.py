@@ -296,9 +296,9 @@ def test_a_key_is_found_where_each_client_put_it(story):
         lies = {(r.partition, r.offset) for r in story.sent if r.key == key}
         here = {place for place in lies if place[0] == right[key]}
         arguments = ["find", key, "-b", story.shared.bootstrap_servers, "-t", story.shared.name]
-        document = run(*arguments, exits=0)
+        document = run(*arguments, "-P", "java", exits=0)
         assert found(document) == here and document["placed_on"] == right[key]
-        document = run(*arguments, "--all-partitions", exits=exits)
+        document = run(*arguments, exits=exits)
         assert found(document) == lies and len(lies) == 3
         elsewhere = {there["partition"]: there for there in document["elsewhere"]}
         assert set(elsewhere) == {partition for partition, _ in lies - here}

@@ -644,9 +644,9 @@ SLOWLY = options(
 
 
 def wait_until_reading(broker, process, client_id):
-    """Waits until a client has its first record, which its second request for records shows."""
+    """Waits until a client has its first record. Its first few fetches only measure the topic."""
     deadline = time.monotonic() + SECONDS
-    while broker.fetches(client_id) < 2:
+    while broker.fetches(client_id) < 15:
         assert process.poll() is None, process.communicate()
         assert time.monotonic() < deadline, f"{client_id} has read no record"
         time.sleep(0.05)

@@ -89,7 +89,7 @@ def test_only_hidden_records_that_were_asked_for_count(shop, new_topic):
     key_on = {record.partition(): record.key().decode() for record in shop.read(topic)}
     producer = transactional(shop, topic)
     begin(producer, topic, [key_on[0]])
-    run_all(shop, topic, [("find", key_on[1])], exits=0)
+    run_all(shop, topic, [("find", key_on[1], "-P", "java")], exits=0)
     # A hidden record can have any timestamp, so an end time does not exclude it.
     hidden = [("verify", "-o", "e@0s"), ("find", key_on[0], "--format", "ndjson")]
     run_all(shop, topic, hidden, exits=3)

@@ -22,6 +22,8 @@ if (api === 'classic') {
     const [, report] = await once(producer, 'delivery-report')
     partitions.push(report.partition)
   }
+  // The client can crash if it polls while it disconnects.
+  producer.setPollInterval(0)
   await promisify(producer.disconnect).call(producer)
 } else {
   const producer = new client.KafkaJS.Kafka(settings).producer(moreSettings)

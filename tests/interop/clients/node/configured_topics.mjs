@@ -30,6 +30,8 @@ const callbackStyle = (globalConfig, topicConfig) => async (args) => {
     producer.produce(topic, null, Buffer.from('0'), key)
     return (await promisify(producer.once).call(producer, 'delivery-report')).partition
   })
+  // The client can crash if it polls while it disconnects.
+  producer.setPollInterval(0)
   await promisify(producer.disconnect).call(producer)
   return partitions
 }

@@ -71,6 +71,8 @@ await follow({
     await afterSends('flush')
     // The client emits 100 reports at a time, and drops the rest when it disconnects.
     await answered
+    // The client can crash if it polls while it disconnects.
+    producer.setPollInterval(0)
     await call('disconnect')
   },
 })

@@ -1,5 +1,6 @@
 // Sends with the KafkaJS-like producer of @confluentinc/kafka-javascript, configured with a
-// `kafkaJS` block or without: produce_confluent_kafka_javascript.mjs BOOTSTRAP TOPIC [kafkajs].
+// `kafkaJS` block or without: produce_confluent_kafka_javascript.mjs BOOTSTRAP TOPIC SETTING.
+// SETTING is `kafkajs` or `consistent_random`.
 //
 // The empty key is given as a string: for an empty Buffer the client sends a null key.
 
