@@ -26,13 +26,17 @@ const SECTIONS: [(&str, &[&str]); 10] = [
 /// The rows of the summary table. Each has the text of the columns "task" and "compared with", and
 /// then selects a ratio by its run, workload, call, baseline and input size.
 #[rustfmt::skip]
-const SUMMARY: [(&str, &str, [&str; 5]); 16] = [
+const SUMMARY: [(&str, &str, [&str; 5]); 18] = [
     ("one key in Python, with a `Partitioner`", "`confluent_kafka.murmur2`",
         ["single", "bytes", "Partitioner.partition", "confluent_kafka.murmur2", "36"]),
+    ("one integer in Python, as a `long`", "`to_bytes` and `confluent_kafka.murmur2`",
+        ["single", "long", "Partitioner.partition", "confluent_kafka.murmur2", "8"]),
     ("one string in Node.js, with a `Partitioner`", "a murmur2 in plain JavaScript",
         ["single", "string", "Partitioner#partition", "plain JavaScript", "36"]),
     ("one Buffer in Node.js, with a `Partitioner`", "a murmur2 in plain JavaScript",
         ["single", "Buffer", "Partitioner#partition", "plain JavaScript", "36"]),
+    ("one integer in Node.js, as a `long`", "`writeBigInt64BE` and a murmur2 in plain JavaScript",
+        ["single", "long", "Partitioner#partition", "plain JavaScript", "8"]),
     ("one key in C", "librdkafka's partitioner",
         ["single", "murmur2", "cop_partition", "librdkafka", "36"]),
     ("a list of keys in Python", "`confluent_kafka.murmur2` in a loop",
@@ -63,7 +67,7 @@ const SUMMARY: [(&str, &str, [&str; 5]); 16] = [
 
 /// The number of rows of [`SUMMARY`] that the README shows. They cover a single key in Python,
 /// Node.js and C, a batch and a whole producer.
-const README_ROWS: usize = 6;
+const README_ROWS: usize = 8;
 
 /// An SVG chart of the ratios in `run` for the workload `keys` and the baseline `against`.
 struct Chart {
