@@ -511,7 +511,7 @@ test('numbers are keys in the format that is said', () => {
     (keys, more) => spread(keys, 12, 'java', more),
     (keys, more) => plan({ partitions: 12, to: 24, keys, ...more }),
     (keys, more) => compare(named(keys, more)),
-    (keys, more) => explain(keys[0], 12, more).query,
+    (keys, more) => explain(keys[0], 12, more).keyHex,
   ]) {
     assert.deepEqual(ask(numbers, { keyFormat: 'long' }), ask(longs, {}))
     assert.deepEqual(ask(numbers.map(String), { keyFormat: 'long' }), ask(longs, {}))

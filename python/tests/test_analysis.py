@@ -258,7 +258,7 @@ def test_numbers_are_keys_in_the_format_that_is_said() -> None:
             lambda keys, **more: copartition.verify(keys, observed, 12, only=keys[:9], **more),
             lambda keys, **more: copartition.spread(keys, 12, **more),
             lambda keys, **more: copartition.plan(12, to=24, keys=keys, **more),
-            lambda keys, **more: copartition.explain(keys[0], 12, **more).query,
+            lambda keys, **more: copartition.explain(keys[0], 12, **more).key_hex,
             lambda keys, **more: copartition.compare(
                 *(Topic(name, keys, observed, 12, **more) for name in ("orders", "payments"))
             ),

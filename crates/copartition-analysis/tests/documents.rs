@@ -146,7 +146,7 @@ fn single_key_documents(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult
     let versions =
         [SchemaKey { schema_id: 7, version: Some(1), format: SchemaLanguage::Avro, key: avro_key }];
 
-    let explain = ExplainOptions { all: true, key_display: *key_display };
+    let explain = ExplainOptions { all: true, key_display: *key_display, ..Default::default() };
     let key_forms = |text: &[u8], key_format| {
         KeyOptions {
             partitions: Some(PARTITION_COUNT),
