@@ -23,7 +23,7 @@ use super::read_options::ReadOptions;
 use super::record_builder::RecordBuilder;
 use super::row::{
     Cell, FIXED_SLOT_COUNT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT,
-    count_key_fields,
+    WEIGHT_SLOT, count_key_fields,
 };
 
 /// The record source for a Parquet file. It decodes only the columns that are needed.
@@ -187,23 +187,19 @@ impl ParquetSource {
         let key_field_count = count_key_fields(&self.columns);
         while self.returned_rows < self.buffered_rows && !sink.is_full() {
             self.row_number += 1;
-            for (_, column) in &mut self.columns {
-                column.advance_to_row(self.returned_rows)?;
-            }
-            self.returned_rows += 1;
-
             let mut row = Row::new(self.row_number, key_field_count);
             let mut long_key_bytes = 0;
-            for (slot, column) in &self.columns {
-                let cell = column.current_cell();
+            for (slot, column) in &mut self.columns {
+                let Some(cell) = row.get_mut(*slot) else { continue };
+                column.read_cell(self.returned_rows, cell)?;
                 if let (KEY_SLOT | FIXED_SLOT_COUNT.., Cell::Text(bytes) | Cell::Bytes(bytes)) =
-                    (*slot, cell)
+                    (*slot, *cell)
                     && bytes.len() > LONG_VALUE_BYTES
                 {
                     long_key_bytes += bytes.len() as u64;
                 }
-                row.set(*slot, cell);
             }
+            self.returned_rows += 1;
             self.long_key_budget =
                 self.long_key_budget.checked_sub(long_key_bytes).ok_or_else(|| {
                     format!(
@@ -311,7 +307,8 @@ fn open_column(
     let is_key = slot == KEY_SLOT || slot >= FIXED_SLOT_COUNT;
     let has_integer_format = matches!(options.key_format, KeyFormat::Int | KeyFormat::Long);
     let wants_numbers = is_key && (has_integer_format || options.reads_all_fields());
-    let column = ParquetColumn::new(index, descriptor, wants_numbers);
+    let wants_integers = matches!(slot, PARTITION_SLOT | OFFSET_SLOT | WEIGHT_SLOT);
+    let column = ParquetColumn::new(index, descriptor, wants_numbers, wants_integers);
     if is_key && !column.can_be_key() {
         return Err(format!(
             "column {field} cannot be the key: its type must be bytes, text or a number"

@@ -27,19 +27,18 @@ pub(super) struct ParquetColumn {
     max_definition_level: i16,
     /// The definition level of each decoded row.
     definition_levels: Vec<i16>,
-    /// The values of the decoded rows that are not null.
+    /// The values of the decoded rows that are not null, unless they are byte arrays.
     values: Vec<StoredValue>,
-    /// How many of the values belong to the current row or an earlier one.
+    /// The byte arrays of the decoded rows that are not null.
+    byte_arrays: Vec<ByteArray>,
+    /// How many of the values have been read.
     consumed_values: usize,
-    /// Whether the current row is not null.
-    has_value: bool,
     /// The text of the current value, if it is not stored as text.
     text: Vec<u8>,
 }
 
-/// A value as it is stored.
+/// A value as it is stored, other than a byte array.
 enum StoredValue {
-    Bytes(ByteArray),
     Integer(i64),
     Float(f64),
     Boolean(bool),
@@ -50,6 +49,8 @@ enum StoredValue {
 enum ValueType {
     /// The value is used as it is stored.
     AsStored,
+    /// An integer is not formatted, unless it is negative.
+    Integer,
     Text,
     /// An unsigned integer of this many bits.
     Unsigned(u32),
@@ -65,9 +66,15 @@ enum ValueType {
 
 impl ParquetColumn {
     /// Creates the column at `index`. With `wants_numbers`, dates and times are read as the numbers
-    /// that are stored.
-    pub(super) fn new(index: usize, column: &ColumnDescriptor, wants_numbers: bool) -> Self {
+    /// that are stored. With `wants_integers`, integers become [`Cell::Integer`].
+    pub(super) fn new(
+        index: usize,
+        column: &ColumnDescriptor,
+        wants_numbers: bool,
+        wants_integers: bool,
+    ) -> Self {
         let value_type = match ValueType::from_descriptor(column) {
+            ValueType::AsStored if wants_integers => ValueType::Integer,
             ValueType::Date | ValueType::Time(_) | ValueType::Other if wants_numbers => {
                 ValueType::AsStored
             }
@@ -81,8 +88,8 @@ impl ParquetColumn {
             max_definition_level: column.max_def_level(),
             definition_levels: Vec::new(),
             values: Vec::new(),
+            byte_arrays: Vec::new(),
             consumed_values: 0,
-            has_value: false,
             text: Vec::new(),
         }
     }
@@ -94,11 +101,12 @@ impl ParquetColumn {
 
     /// Decodes up to `rows` further rows, and returns how many there were.
     pub(super) fn read_rows(&mut self, rows: usize) -> Result<usize, ParquetError> {
-        let Self { reader, definition_levels, values, consumed_values, .. } = self;
+        let Self { reader, definition_levels, values, byte_arrays, consumed_values, .. } = self;
         definition_levels.clear();
         values.clear();
+        byte_arrays.clear();
         *consumed_values = 0;
-        let output = (rows, definition_levels, values);
+        let output = (rows, &mut *definition_levels, values);
         match reader {
             None => Ok(0),
             Some(ColumnReader::BoolColumnReader(reader)) => {
@@ -120,90 +128,65 @@ impl ParquetColumn {
                 read_values(reader, output, StoredValue::Float)
             }
             Some(ColumnReader::ByteArrayColumnReader(reader)) => {
-                read_values(reader, output, StoredValue::Bytes)
+                let (row_count, _, _) =
+                    reader.read_records(rows, Some(definition_levels), None, byte_arrays)?;
+                Ok(row_count)
             }
             Some(ColumnReader::FixedLenByteArrayColumnReader(reader)) => {
-                read_values(reader, output, |value| StoredValue::Bytes(value.into()))
+                read_values(reader, (rows, definition_levels, byte_arrays), ByteArray::from)
             }
         }
     }
 
-    /// Makes `row` the current one, and formats its value. The decoded rows must be visited in
-    /// order.
-    pub(super) fn advance_to_row(&mut self, row: usize) -> Result<(), String> {
-        self.has_value = self.max_definition_level == 0
-            || self.definition_levels.get(row) == Some(&self.max_definition_level);
-        self.consumed_values += usize::from(self.has_value);
-        self.text.clear();
-        if !self.has_value {
+    /// Writes the value of `row` to `cell`. The decoded rows must be read in order.
+    ///
+    /// Returning the cell would make a check a fifth slower, because copying it stalls the CPU.
+    #[inline]
+    pub(super) fn read_cell<'a>(
+        &'a mut self,
+        row: usize,
+        cell: &mut Cell<'a>,
+    ) -> Result<(), String> {
+        *cell = Cell::Null;
+        if self.max_definition_level > 0
+            && self.definition_levels.get(row) != Some(&self.max_definition_level)
+        {
             return Ok(());
         }
-        let Some(value) = self.values.get(self.consumed_values.wrapping_sub(1)) else {
-            return Ok(());
-        };
-
+        let index = self.consumed_values;
+        self.consumed_values += 1;
         let text = &mut self.text;
-        // Writing to a vector cannot fail.
-        let _ = match (value, self.value_type) {
-            (StoredValue::Integer(number), ValueType::Unsigned(32)) => {
-                write!(text, "{}", *number as u32)
-            }
-            (StoredValue::Integer(number), ValueType::Unsigned(64)) => {
-                write!(text, "{}", *number as u64)
-            }
-            (StoredValue::Integer(number), ValueType::Decimal(scale)) => {
-                write_decimal((*number).into(), scale, text)
-            }
-            (StoredValue::Bytes(bytes), ValueType::Decimal(scale)) => {
-                let overflow_message =
-                    || format!("a decimal in column {} does not fit in 128 bits", self.path);
-                write_decimal(
-                    parse_big_endian(bytes.data()).ok_or_else(overflow_message)?,
-                    scale,
-                    text,
-                )
-            }
-            (StoredValue::Bytes(bytes), ValueType::Uuid) => {
-                let bytes = bytes.data().try_into().unwrap_or_default();
-                text.write_all(&copartition::key::uuid(bytes))
-            }
-            (StoredValue::Integer(days), ValueType::Date) => {
-                let seconds = days.saturating_mul(SECONDS_PER_DAY);
-                let date = DateTime::from_timestamp(seconds, 0).unwrap_or_default();
-                write!(text, "{:04}-{:02}-{:02}", date.year(), date.month(), date.day())
-            }
-            (StoredValue::Integer(_), ValueType::Time(_))
-            | (StoredValue::Bytes(_) | StoredValue::Boolean(_), _) => Ok(()),
-            (StoredValue::Integer(number), _) => {
-                text.write_all(itoa::Buffer::new().format(*number).as_bytes())
-            }
-            (StoredValue::Float(number), _) => write!(text, "{number:?}"),
-        };
-        Ok(())
-    }
+        text.clear();
 
-    /// Returns the value of the current row.
-    pub(super) fn current_cell(&self) -> Cell<'_> {
-        let value = if self.has_value {
-            self.values.get(self.consumed_values.wrapping_sub(1))
-        } else {
-            None
-        };
-        match (value, self.value_type) {
-            (None, _) => Cell::Null,
-            (_, ValueType::Uuid | ValueType::Date | ValueType::Decimal(1..)) => {
-                Cell::Text(&self.text)
+        if let Some(bytes) = self.byte_arrays.get(index).map(ByteArray::data) {
+            match self.value_type {
+                ValueType::Text => *cell = Cell::Text(bytes),
+                ValueType::Uuid => *cell = format_uuid(bytes, text),
+                ValueType::Decimal(scale) => {
+                    let unscaled = parse_big_endian(bytes).ok_or_else(|| {
+                        format!("a decimal in column {} does not fit in 128 bits", self.path)
+                    })?;
+                    *cell = format_decimal(unscaled, scale, text);
+                }
+                _ => *cell = Cell::Bytes(bytes),
             }
-            (Some(StoredValue::Integer(time)), ValueType::Time(units_per_milli)) => {
-                Cell::Timestamp(time.div_euclid(units_per_milli))
-            }
-            (Some(StoredValue::Boolean(boolean)), _) => Cell::Boolean(*boolean),
-            (Some(StoredValue::Bytes(text)), ValueType::Text) => Cell::Text(text.data()),
-            (Some(StoredValue::Bytes(bytes)), ValueType::AsStored | ValueType::Other) => {
-                Cell::Bytes(bytes.data())
-            }
-            _ => Cell::Number(&self.text),
+            return Ok(());
         }
+        match self.values.get(index) {
+            Some(&StoredValue::Integer(number)) => match self.value_type {
+                ValueType::Integer if number >= 0 => *cell = Cell::Integer(number as u64),
+                ValueType::Time(per_milli) => *cell = Cell::Timestamp(number.div_euclid(per_milli)),
+                ValueType::Unsigned(32) => *cell = format_integer(number as u32, text),
+                ValueType::Unsigned(64) => *cell = format_integer(number as u64, text),
+                ValueType::Decimal(scale) => *cell = format_decimal(number.into(), scale, text),
+                ValueType::Date => *cell = format_date(number, text),
+                _ => *cell = format_integer(number, text),
+            },
+            Some(&StoredValue::Float(number)) => *cell = format_float(number, text),
+            Some(&StoredValue::Boolean(boolean)) => *cell = Cell::Boolean(boolean),
+            None => {}
+        }
+        Ok(())
     }
 }
 
@@ -235,10 +218,10 @@ impl ValueType {
 }
 
 /// Decodes up to `rows` rows, appends their levels and values, and returns how many there were.
-fn read_values<T: DataType>(
+fn read_values<T: DataType, V>(
     reader: &mut ColumnReaderImpl<T>,
-    (rows, definition_levels, values): (usize, &mut Vec<i16>, &mut Vec<StoredValue>),
-    convert: fn(T::T) -> StoredValue,
+    (rows, definition_levels, values): (usize, &mut Vec<i16>, &mut Vec<V>),
+    convert: impl Fn(T::T) -> V,
 ) -> Result<usize, ParquetError> {
     let mut typed = Vec::new();
     let (row_count, _, _) = reader.read_records(rows, Some(definition_levels), None, &mut typed)?;
@@ -252,12 +235,41 @@ fn parse_big_endian(bytes: &[u8]) -> Option<i128> {
     bytes.iter().try_fold(sign, |number, byte| number.checked_mul(256)?.checked_add((*byte).into()))
 }
 
-/// Appends `unscaled` with `scale` digits after the point: 5 with a scale of 2 is `0.05`.
-fn write_decimal(unscaled: i128, scale: u32, text: &mut Vec<u8>) -> std::io::Result<()> {
+/// Formats an integer in the empty buffer `text`.
+fn format_integer(number: impl itoa::Integer, text: &mut Vec<u8>) -> Cell<'_> {
+    text.extend(itoa::Buffer::new().format(number).as_bytes());
+    Cell::Number(text)
+}
+
+/// Formats a float in the empty buffer `text`.
+fn format_float(number: f64, text: &mut Vec<u8>) -> Cell<'_> {
+    // Writing to a vector cannot fail.
+    let _ = write!(text, "{number:?}");
+    Cell::Number(text)
+}
+
+/// Formats the 16 bytes of a UUID in the empty buffer `text`.
+fn format_uuid<'a>(bytes: &[u8], text: &'a mut Vec<u8>) -> Cell<'a> {
+    text.extend(copartition::key::uuid(bytes.try_into().unwrap_or_default()));
+    Cell::Text(text)
+}
+
+/// Formats a number of days since 1970 as a date in the empty buffer `text`.
+fn format_date(days: i64, text: &mut Vec<u8>) -> Cell<'_> {
+    let seconds = days.saturating_mul(SECONDS_PER_DAY);
+    let date = DateTime::from_timestamp(seconds, 0).unwrap_or_default();
+    let _ = write!(text, "{:04}-{:02}-{:02}", date.year(), date.month(), date.day());
+    Cell::Text(text)
+}
+
+/// Formats `unscaled` in the empty buffer `text`, with `scale` digits after the point: 5 with a
+/// scale of 2 is `0.05`.
+fn format_decimal(unscaled: i128, scale: u32, text: &mut Vec<u8>) -> Cell<'_> {
     let (sign, scale) = (if unscaled < 0 { "-" } else { "" }, scale as usize);
-    write!(text, "{sign}{:01$}", unscaled.unsigned_abs(), scale + 1)?;
-    if scale > 0 {
-        text.insert(text.len() - scale, b'.');
+    let _ = write!(text, "{sign}{:01$}", unscaled.unsigned_abs(), scale + 1);
+    if scale == 0 {
+        return Cell::Number(text);
     }
-    Ok(())
+    text.insert(text.len() - scale, b'.');
+    Cell::Text(text)
 }

@@ -65,6 +65,8 @@ pub(super) enum Cell<'a> {
     Bytes(&'a [u8]),
     /// A number as JSON writes it.
     Number(&'a [u8]),
+    /// A partition, an offset or a weight that was never text.
+    Integer(u64),
     /// Milliseconds since 1970.
     Timestamp(i64),
     Boolean(bool),
@@ -115,10 +117,13 @@ impl<'a> Row<'a> {
     }
 
     #[inline]
+    pub(super) fn get_mut(&mut self, slot: usize) -> Option<&mut Cell<'a>> {
+        self.cells.get_mut(slot).or_else(|| self.key_fields.get_mut(slot - FIXED_SLOT_COUNT))
+    }
+
+    #[inline]
     pub(super) fn set(&mut self, slot: usize, cell: Cell<'a>) {
-        if let Some(target) =
-            self.cells.get_mut(slot).or_else(|| self.key_fields.get_mut(slot - FIXED_SLOT_COUNT))
-        {
+        if let Some(target) = self.get_mut(slot) {
             *target = cell;
         }
     }
@@ -139,6 +144,7 @@ impl<'a> Cell<'a> {
                 json_string::decode(escaped, &mut text);
                 text.into()
             }
+            Self::Integer(number) => number.to_string().into_bytes().into(),
             Self::Timestamp(time) => time.to_string().into_bytes().into(),
             Self::Boolean(boolean) => boolean.to_string().into_bytes().into(),
             other => other.bytes().into(),
@@ -151,6 +157,7 @@ impl<'a> Cell<'a> {
     pub(super) fn parse_integer(self) -> Result<Option<u64>, ()> {
         match self {
             Self::Absent | Self::Null => Ok(None),
+            Self::Integer(number) => Ok(Some(number)),
             Self::Text(text) | Self::Number(text) | Self::Bytes(text) => match parse_digits(text) {
                 Some(number) => Ok(Some(number)),
                 None => parse_lenient_integer(text),
@@ -188,6 +195,7 @@ impl<'a> Cell<'a> {
             Self::EscapedText(_, length) => Cell::EscapedText(bytes, length),
             Self::Bytes(_) => Cell::Bytes(bytes),
             Self::Number(_) => Cell::Number(bytes),
+            Self::Integer(number) => Cell::Integer(number),
             Self::Timestamp(time) => Cell::Timestamp(time),
             Self::Boolean(boolean) => Cell::Boolean(boolean),
             Self::NestedJson(_) => Cell::NestedJson(bytes),
@@ -214,7 +222,7 @@ impl fmt::Display for Cell<'_> {
             Self::NestedJson([b'[', ..]) => f.write_str("an array"),
             Self::NestedJson(_) => f.write_str("an object"),
             Self::Timestamp(_) => f.write_str("a time"),
-            Self::Number(_) | Self::Boolean(_) => f.write_str(&text),
+            Self::Number(_) | Self::Integer(_) | Self::Boolean(_) => f.write_str(&text),
             _ => write!(f, "{text:?}"),
         }
     }
