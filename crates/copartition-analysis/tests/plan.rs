@@ -547,6 +547,33 @@ fn a_plan_from_a_sample_also_cannot_tell_if_most_records_are_misplaced() -> Test
 }
 
 #[test]
+fn a_sample_of_records_with_partitions_leaves_memory_for_the_result() -> TestResult {
+    // 200,000 bytes hold about 2,200 of these keys, and a sample may have 781.
+    for (key_count, kept) in [(2_000, 2_000..=2_000), (6_000, 300..=781)] {
+        let change = [partitioning("java", 6)?, partitioning("java", 12)?];
+        let rule = change[0].resolved.partitioner.rule().ok_or("expected a rule")?;
+        let mut rows = String::from("key,partition\n");
+        for key in (0..key_count).map(|id| format!("user-{id}")) {
+            let partition = rule.partition(key.as_bytes(), change[0].partition_count);
+            rows += &format!("{key},{partition}\n");
+        }
+        let options = ReadOptions {
+            key_field: Some("key".into()),
+            partition_field: Some("partition".into()),
+            ..ReadOptions::default()
+        };
+        let mut counter = MoveCounter::with_memory_limit(change, 200_000);
+        let input = Box::new(std::io::Cursor::new(rows));
+        counter.read_source(open(InputFormat::Csv, "rows.csv", input, &options)?.as_mut())?;
+
+        let flows = make_plan(&counter).flows.ok_or("expected flows")?;
+        let keys: u64 = flows.iter().map(|flow| flow.keys).sum();
+        assert!(kept.contains(&keys), "{keys} of {key_count}");
+    }
+    Ok(())
+}
+
+#[test]
 fn a_topic_that_grew_before_gets_a_plan_if_its_partitioner_wrote_most_records() -> TestResult {
     // Each writer is a partitioner, a partition count and its number of records per key.
     for (writers, status) in [

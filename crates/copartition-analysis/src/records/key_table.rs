@@ -155,6 +155,12 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         self.entries.reserve_exact(len.min(max_len.saturating_sub(len)) + 1);
     }
 
+    /// Lowers the limit on the number of keys to one per `bytes_per_key` of the memory limit. The
+    /// caller must then [shrink the sample](Self::shrink_sample).
+    pub(crate) fn limit_keys(&mut self, bytes_per_key: usize) {
+        self.max_keys = self.max_keys.min(self.max_bytes / bytes_per_key);
+    }
+
     /// Returns whether the table has too many keys, or uses too much memory.
     pub(crate) fn is_over_limit(&self) -> bool {
         self.entries.len() > self.max_keys || self.used_bytes > self.max_bytes

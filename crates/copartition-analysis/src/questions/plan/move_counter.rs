@@ -29,6 +29,10 @@ use crate::records::{
 /// The memory limit, in bytes, for the keys from which the current partitioner is inferred.
 const INFERENCE_KEY_MEMORY: usize = 16 << 20;
 
+/// The key memory per key in a sample of records with partitions. A key itself needs a third of
+/// this. The rest leaves room for the result's list of moved keys, and for the inference.
+const BYTES_PER_SAMPLED_KEY: usize = 256;
+
 /// Counts the keys that move when a topic's partition count or its partitioner changes.
 ///
 /// Memory is bounded: if there are too many keys, a sample of the keys is kept, each with all its
@@ -240,6 +244,9 @@ impl MoveCounter {
         if self.keys.is_over_limit() {
             if self.overflow.is_none() {
                 self.start_overflow();
+                if partition.is_some() {
+                    self.keys.limit_keys(BYTES_PER_SAMPLED_KEY);
+                }
             }
             self.keys.shrink_sample();
         }
