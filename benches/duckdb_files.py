@@ -1,6 +1,7 @@
-"""Times the CLI's `split-keys`, `verify` and `identify` against a DuckDB query for split keys.
+"""Times the CLI's `split-keys`, `verify`, `identify` and `plan` against DuckDB's queries.
 
-A split key is a key that occurs on more than one partition.
+The checks are compared with a query for split keys, which occur on more than one partition. `plan`
+is compared with a query that counts the keys that move, with DuckDB's own hash.
 
 Usage: `python duckdb_files.py COPARTITION DIRECTORY`. COPARTITION is the path of the staged CLI.
 The input files are written to DIRECTORY and removed afterwards. The output has the same format as
@@ -21,19 +22,25 @@ RECORDS = 10_000_000
 IDS = 3_500_000
 PARTITIONS = "12"
 ROUNDS = 5
-COMMANDS = ["split-keys", "verify", "identify"]
-SPLIT_KEYS = "SELECT key FROM '{}' GROUP BY key HAVING min(partition) <> max(partition)"
+COMMANDS = {"split-keys": [], "verify": [], "identify": [], "plan": ["--to", "16"]}
+QUERIES = {
+    "DuckDB": "SELECT key FROM '{}' GROUP BY key HAVING min(partition) <> max(partition)",
+    "DuckDB, moved keys": (
+        "SELECT count(*) FROM (SELECT DISTINCT key FROM '{}') "
+        "WHERE hash(key) % 12 <> hash(key) % 16"
+    ),
+}
 
 
 def main() -> None:
     cli, directory = sys.argv[1], Path(sys.argv[2])
     directory.mkdir(parents=True, exist_ok=True)
     print("version", "DuckDB", duckdb.__version__, sep="\t")
-    files = {"CSV": directory / "topic.csv", "NDJSON": directory / "topic.ndjson"}
+    files = {kind: directory / f"topic.{kind.lower()}" for kind in ("CSV", "NDJSON", "Parquet")}
     try:
-        write_topic(cli, files["CSV"], files["NDJSON"])
+        write_topic(cli, *files.values())
         for kind, path in files.items():
-            times: dict[str, list[float]] = {name: [] for name in ["DuckDB", *COMMANDS]}
+            times: dict[str, list[float]] = {name: [] for name in [*QUERIES, *COMMANDS]}
             for _ in range(ROUNDS):
                 for name, values in times.items():
                     values.append(time_candidate(cli, name, path) / RECORDS)
@@ -50,8 +57,8 @@ def main() -> None:
             path.unlink(missing_ok=True)
 
 
-def write_topic(cli: str, csv: Path, ndjson: Path) -> None:
-    """Writes the same topic twice: as CSV with keys and partitions, and as `kcat -J` output."""
+def write_topic(cli: str, csv: Path, ndjson: Path, parquet: Path) -> None:
+    """Writes one topic: keys and partitions as CSV, and all fields of `kcat -J` in the others."""
     with duckdb.connect() as database:
         database.execute("SET enable_progress_bar = false")
         keys = f"SELECT 'customer-' || hash(range) % {IDS} FROM range({RECORDS})"
@@ -75,6 +82,7 @@ def write_topic(cli: str, csv: Path, ndjson: Path) -> None:
             "1790000000000 + rowid AS ts, 1 AS broker, key, '{\"n\":' || rowid || '}' AS payload"
         )
         database.execute(f"COPY (SELECT {envelope} FROM topic) TO '{ndjson}' (FORMAT json)")
+        database.execute(f"COPY (SELECT {envelope} FROM topic) TO '{parquet}' (FORMAT parquet)")
 
 
 def time_candidate(cli: str, name: str, path: Path) -> int:
@@ -82,9 +90,10 @@ def time_candidate(cli: str, name: str, path: Path) -> int:
     with duckdb.connect() as database:
         database.execute("SET enable_progress_bar = false")
         started = time.perf_counter_ns()
-        if name != "DuckDB":
-            subprocess.run([cli, name, path, "-n", PARTITIONS], capture_output=True, check=True)
-        elif database.execute(SPLIT_KEYS.format(path)).fetchall():
+        if name in COMMANDS:
+            arguments = [name, str(path), "-n", PARTITIONS, *COMMANDS[name]]
+            subprocess.run([cli, *arguments], capture_output=True, check=True)
+        elif database.execute(QUERIES[name].format(path)).fetchall() and name == "DuckDB":
             sys.exit(f"{path}: DuckDB found split keys")
         return time.perf_counter_ns() - started
 

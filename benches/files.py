@@ -34,8 +34,6 @@ def main():
     os.makedirs(folder, exist_ok=True)
     print("version", "CPython", sys.version.split()[0], sep="\t")
     print("version", "kafka-python", version("kafka-python"), sep="\t")
-    said = subprocess.run([command, "--version"], check=True, capture_output=True, text=True)
-    print("version", "copartition", said.stdout.split()[1], sep="\t")
     chance = random.Random(1)
     measure(command, folder, "all distinct, 36 bytes", lambda: uuids(chance))
     measure(command, folder, "a million distinct, 6 to 11 bytes", lambda: users(chance))

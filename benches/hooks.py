@@ -26,7 +26,6 @@ VALUE = b"v" * 100
 def main():
     gc.disable()
     print("version", "CPython", sys.version.split()[0], sep="\t")
-    print("version", "copartition", version("copartition"), sep="\t")
     print("version", kafka_python(), version("kafka-python"), sep="\t")
     measure(kafka_python(), *by_kafka_python())
     if found("aiokafka"):

@@ -32,7 +32,6 @@ def main():
     (copartition,) = sys.argv[1:]
     servers = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
     topic = ["-b", servers, "-t", TOPIC]
-    print("version", "copartition", output([copartition, "--version"]).split()[1], sep="\t")
     print("version", "kcat", output(["kcat", "-V"]).split("Version ")[1].split()[0], sep="\t")
     admin = KafkaAdminClient(bootstrap_servers=servers)
     admin.create_topics([NewTopic(TOPIC, PARTITIONS, 1)])

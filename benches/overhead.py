@@ -7,7 +7,6 @@ in each round.
 import subprocess
 import sys
 import time
-from importlib.metadata import version
 
 import copartition
 
@@ -18,7 +17,6 @@ KEYS = 100_000
 
 def main():
     print("version", "CPython", sys.version.split()[0], sep="\t")
-    print("version", "copartition", version("copartition"), sep="\t")
     imports = {"import copartition": "import copartition", "start and 5 ms": ""}
     show("import", "-", {name: [] for name in imports}, lambda name: started(imports[name]))
     keys = [f"user-{n}" for n in range(KEYS)]

@@ -28,8 +28,6 @@ TIMEOUT_SECONDS = 600
 def main() -> None:
     (copartition,) = sys.argv[1:]
     servers = os.environ["KAFKA_BOOTSTRAP_SERVERS"]
-    version = subprocess.check_output([copartition, "--version"], text=True).split()[1]
-    print("version", "copartition", version, sep="\t")
 
     create_topics(servers)
     send(servers, "murmur2_random", TOPICS, 1000)

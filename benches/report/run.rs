@@ -109,6 +109,7 @@ impl Run {
                     "commit".to_owned(),
                     machine::command_output("git", &["describe", "--always", "--dirty"]),
                 ),
+                ("copartition".to_owned(), env!("CARGO_PKG_VERSION").to_owned()),
                 ("rustc".to_owned(), machine::command_output("rustc", &["--version"])),
             ]),
             hosts: Vec::new(),
