@@ -5,7 +5,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if a name is not found")]
 
-use copartition::{MatchingSetting, PartitionCount, Partitioner, client_rows, resolve};
+use copartition::{CLIENTS, MatchingSetting, PartitionCount, Partitioner, client_rows, resolve};
 
 /// Real tools of the Kafka ecosystem. None of them may be treated as a misspelling of another tool.
 const REAL_TOOLS: &str = "
@@ -284,6 +284,37 @@ fn a_short_version_with_two_partitioners_is_refused() {
 
     let with_key_part = resolve("librdkafka@0+before=:").unwrap_err().to_string();
     assert!(with_key_part.contains("write the full version"), "{with_key_part}");
+}
+
+#[test]
+fn a_client_with_two_partitioners_has_a_condition_for_each_name_that_its_error_suggests() {
+    let mut ambiguous_clients = 0;
+    for client in CLIENTS.iter().filter(|row| row.default && row.is_current()) {
+        let rows = CLIENTS.iter().filter(|row| row.name == client.name);
+        let back_ends: Vec<_> = rows.filter(|row| row.back_end_condition().is_some()).collect();
+        let Err(error) = resolve(client.name) else {
+            assert!(back_ends.is_empty(), "{}", client.name);
+            continue;
+        };
+
+        ambiguous_clients += 1;
+        assert_eq!(back_ends.len(), 2, "{error}");
+        for row in back_ends {
+            assert!(error.to_string().contains(&row.full_name()), "{error}");
+        }
+    }
+    assert!(ambiguous_clients > 0);
+}
+
+#[test]
+fn a_suggested_partitioner_is_not_refused() {
+    for typo in ["confluent", "redpanda", "redpanda-conect", "confluent-kafka-javascrip@1.11.1"] {
+        let error = resolve(typo).unwrap_err().to_string();
+        let (_, names) = error.trim_end_matches('?').split_once("did you mean ").unwrap();
+        for name in names.split(", ").flat_map(|names| names.split(" or ")) {
+            assert!(resolve(name).is_ok(), "{error}");
+        }
+    }
 }
 
 #[test]

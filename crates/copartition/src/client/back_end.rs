@@ -11,7 +11,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::{CLIENTS, ClientName};
+use super::{CLIENTS, Client, ClientName};
 
 /// The clients whose plain name stands for two partitioners, each with the names to choose from.
 ///
@@ -27,6 +27,15 @@ const AMBIGUOUS_CLIENTS: &[(&str, &str)] = &[
         "name redpanda-connect:fnv1a_hash for the output kafka, or redpanda-connect:redpanda for \
          the outputs redpanda and kafka_franz",
     ),
+];
+
+/// The two rows of each client in [`AMBIGUOUS_CLIENTS`], as its name, the setting's short name, and
+/// the condition under which the client uses that row although no partitioner is configured.
+const BACK_END_CONDITIONS: &[(&str, &str, &str)] = &[
+    ("confluent-kafka-javascript", "consistent_random", "with no kafkaJS block, or an empty one"),
+    ("confluent-kafka-javascript", "kafkajs", "with a kafkaJS block that is not empty"),
+    ("redpanda-connect", "fnv1a_hash", "with the output kafka"),
+    ("redpanda-connect", "redpanda", "with the output redpanda or kafka_franz"),
 ];
 
 /// The tools whose plain name implies one back end, each with the note that tells the user so.
@@ -57,6 +66,18 @@ const ASSUMPTIONS: &[(&str, &str)] = &[
 const KEY_AS_JSON: &str = "this assumes the key's bytes as they are in the topic. With the format \
     json, a text gets quotes, and these are part of the key";
 
+impl Client {
+    /// If the client's plain name stands for two partitioners and this row is one of them, returns
+    /// when the client uses this row, such as `with the output kafka`.
+    #[doc(hidden)]
+    pub fn back_end_condition(&self) -> Option<&'static str> {
+        BACK_END_CONDITIONS
+            .iter()
+            .find(|(client, setting, _)| *client == self.name && *setting == self.setting)
+            .map(|&(_, _, condition)| condition)
+    }
+}
+
 /// Returns the note about which back end `name` implies. Returns `None` if the tool is not in
 /// [`ASSUMPTIONS`], or if `name` selects a setting explicitly.
 pub(super) fn assumption(name: &ClientName<'_>) -> Option<&'static str> {
@@ -64,6 +85,12 @@ pub(super) fn assumption(name: &ClientName<'_>) -> Option<&'static str> {
         return None;
     }
     ASSUMPTIONS.iter().find(|(tool, _)| *tool == name.client).map(|&(_, note)| note)
+}
+
+/// Returns the settings that select one of the two partitioners of `client`, or none if its plain
+/// name stands for only one.
+pub(super) fn settings(client: &str) -> impl Iterator<Item = &'static str> {
+    BACK_END_CONDITIONS.iter().filter(move |row| row.0 == client).map(|&(_, setting, _)| setting)
 }
 
 /// Returns the names to choose from, if the plain name of `client` stands for two partitioners.

@@ -1692,7 +1692,7 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("franz-go")
         .since("1.6.0")
         .default()
-        .checked("1.6.0"..="1.22.4")
+        .checked("1.6.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .setting(Setting::described("no RecordPartitioner: StickyKeyPartitioner"))
@@ -1710,7 +1710,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go")
-        .checked("0.1.0"..="1.22.4")
+        .checked("0.1.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("kafka_hasher_fnv1a")
@@ -1721,7 +1721,7 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_FNV1A),
         )
         .partitioner("franz-go:kafka_hasher_fnv1a")
-        .checked("0.1.0"..="1.22.4")
+        .checked("0.1.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("sarama_hasher")
@@ -1732,7 +1732,7 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_FNV1A),
         )
         .partitioner("franz-go:sarama_hasher")
-        .checked("0.1.0"..="1.22.4")
+        .checked("0.1.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("sarama_hasher_crc32")
@@ -1743,7 +1743,7 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_CRC32),
         )
         .partitioner("franz-go:sarama_hasher_crc32")
-        .checked("0.1.0"..="1.22.4")
+        .checked("0.1.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("sarama_compat_hasher")
@@ -1755,7 +1755,7 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:sarama_compat_hasher")
         .since("1.16.0")
-        .checked("1.16.0"..="1.22.4")
+        .checked("1.16.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("sarama_compat_hasher_crc32")
@@ -1767,7 +1767,7 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:sarama_compat_hasher_crc32")
         .since("1.16.0")
-        .checked("1.16.0"..="1.22.4")
+        .checked("1.16.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("sticky")
@@ -1777,7 +1777,7 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go:sticky")
-        .checked("0.1.0"..="1.22.4")
+        .checked("0.1.0"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("round_robin")
@@ -1788,7 +1788,7 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:round_robin")
         .since("0.10.2")
-        .checked("0.10.2"..="1.22.4")
+        .checked("0.10.2"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("least_backup")
@@ -1799,7 +1799,7 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:least_backup")
         .since("0.10.1")
-        .checked("0.10.1"..="1.22.4")
+        .checked("0.10.1"..="1.22.5")
         .run("twmb/franz-go 1.22.3"),
     Row::client("franz-go")
         .short_name("manual")
@@ -1810,7 +1810,7 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:manual")
         .since("0.8.1")
-        .checked("0.8.1"..="1.22.4")
+        .checked("0.8.1"..="1.22.5")
         .read("twmb/franz-go 1.22.3 pkg/kgo/partitioner.go", SETS_PARTITION_ITSELF),
     Row::client("rpk")
         .setting(Setting::named("rpk").described_value("topic produce, without --partition"))
