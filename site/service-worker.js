@@ -1,13 +1,16 @@
 // Keeps what was loaded, for when there is no network. With one, everything is loaded again.
 
 const PAGE = [
-  './', 'page.css', 'report.css', 'page.js', 'worker.js', 'icon.svg',
+  './', 'page.css', 'report.css', 'page.js', 'topic.js', 'worker.js', 'icon.svg',
   'copartition-keys.wasm', 'copartition.wasm', 'example.ndjson',
 ]
 
 addEventListener('install', (event) => {
   event.waitUntil(caches.open('copartition').then((cache) => cache.addAll(PAGE)))
 })
+
+// The first visit needs the cache too, because it loads some files only when they are used.
+addEventListener('activate', (event) => event.waitUntil(clients.claim()))
 
 addEventListener('fetch', (event) => {
   const { request } = event

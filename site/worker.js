@@ -10,6 +10,13 @@ onmessage = async ({ data: { id, question, file } }) => {
   postMessage({ id, answer: await answer(question, file) })
 }
 
+/** Returns the bytes of a file, or of the one at `file.url`. */
+async function read(file) {
+  const content = file.url ? await fetch(file.url) : file
+  if (content.ok === false) throw new Error(`HTTP status ${content.status}`)
+  return new Uint8Array(await content.arrayBuffer())
+}
+
 async function answer(question, file) {
   try {
     // A new one each time: the memory that a large file needed is then free again.
@@ -20,7 +27,7 @@ async function answer(question, file) {
       new Uint8Array(exports.memory.buffer).set(bytes, address)
       return [address, bytes.length]
     }
-    const records = file ? new Uint8Array(await file.arrayBuffer()) : []
+    const records = file ? await read(file) : []
     const address = exports.ask(...room(encoder.encode(JSON.stringify(question))), ...room(records))
     const { buffer } = exports.memory
     const length = new DataView(buffer).getUint32(address, true)

@@ -1,27 +1,33 @@
-// The page of the site in Chromium: it answers like the real clients and like the command, shows nothing
-// wrong to anybody, and loads nothing from elsewhere. `PAGE` is its folder, `TOOLS` the npm project with
-// playwright-core and axe-core, `COPARTITION` the command. Pictures go to the folder `PAGE`-pictures.
+// Tests the site in Chromium: the interactive page answers like the real clients and like the CLI, is
+// accessible, and loads nothing from elsewhere. `SITE` is the built site, `TOOLS` the npm project with
+// playwright-core and axe-core, and `COPARTITION` the CLI. Screenshots go to `SITE`-pictures.
 
 import assert from 'node:assert/strict'
 import { execSync, spawnSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import { extname, join } from 'node:path'
-import { after, before, test } from 'node:test'
+import { after, afterEach, before, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 
-const { PAGE, TOOLS, COPARTITION } = process.env
+const { SITE, TOOLS, COPARTITION } = process.env
 const require = createRequire(join(TOOLS, 'package.json'))
 const { chromium } = require('playwright-core')
 const axe = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8')
 
-const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.svg': 'image/svg+xml' }
+const TYPES = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+}
+const PHONE = { viewport: { width: 360, height: 780 } }
 const EXAMPLE = 'examples/data/payments-switched.ndjson'
 
 const server = createServer((request, response) => {
   const path = new URL(request.url, 'http://page').pathname
-  const file = join(PAGE, path === '/' ? 'index.html' : path)
+  const file = join(SITE, path, path.endsWith('/') ? 'index.html' : '')
   try {
     const content = readFileSync(file)
     response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' })
@@ -36,17 +42,24 @@ let browser, address
 before(async () => {
   await new Promise((listens) => server.listen(0, '127.0.0.1', listens))
   address = `http://127.0.0.1:${server.address().port}/`
-  browser = await chromium.launch({ executablePath: execSync('command -v chromium').toString().trim() })
+  browser = await chromium.launch({
+    executablePath: execSync('command -v chromium').toString().trim(),
+  })
 })
+afterEach(() => Promise.all(browser.contexts().map((context) => context.close())))
 after(async () => {
   await browser.close()
   server.close()
 })
 
+/** Opens the interactive page, and waits for its first answers. */
 async function open(options = {}, hash = '') {
   const context = await browser.newContext({ viewport: { width: 1280, height: 900 }, ...options })
   const page = await context.newPage()
-  page.on('console', (message) => ['error', 'warning'].includes(message.type()) && wrong.push(message.text()))
+  page.on(
+    'console',
+    (message) => ['error', 'warning'].includes(message.type()) && wrong.push(message.text()),
+  )
   page.on('pageerror', (error) => wrong.push(String(error)))
   context.on('request', (request) => request.url().startsWith(address) || wrong.push(request.url()))
   await page.goto(address + hash)
@@ -56,16 +69,75 @@ async function open(options = {}, hash = '') {
 
 /** Waits for the answers to everything that was asked. */
 async function answered(page) {
-  await page.waitForFunction(() => document.querySelector('#places li') && !document.querySelector('.waits'))
+  await page.waitForFunction(
+    () => document.querySelector('#verdict:not(:empty)') && !document.querySelector('.waits'),
+  )
+}
+
+/** Fills in fields by their ids, and waits for the answers. */
+async function fill(page, values) {
+  for (const [id, text] of Object.entries(values)) await page.fill(`#${id}`, String(text))
+  await answered(page)
+}
+
+async function paste(page, text) {
+  await page.fill('#pairs', text)
+  await page.waitForSelector('#topic')
+  await answered(page)
+}
+
+async function chooseFile(page, file) {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.click('#choose')])
+  await chooser.setFiles(file)
+  await page.waitForSelector('#topic')
+  await answered(page)
+}
+
+async function showExample(page) {
+  await page.click('#example')
+  await page.waitForSelector('#split .verdict')
+  await answered(page)
+}
+
+/** Returns a real client's partition for each text key of its vectors. */
+function realPartitions(client, partitioner, count) {
+  const { partitions, rows } = JSON.parse(readFileSync(`tests/vectors/${client}.json`, 'utf8'))
+  const column = partitions.indexOf(count)
+  const isText = ({ key }) => /^([2-6][0-9a-f]|7[0-9a-e])+$/.test(key ?? '')
+  return new Map(
+    rows
+      .filter(isText)
+      .map((row) => [String(Buffer.from(row.key, 'hex')), row[partitioner][column]]),
+  )
+}
+
+/** Returns lines such as `user-3,5` of a Java topic with 50 partitions, whose last one is empty. */
+function javaPairs() {
+  const pairs = [...realPartitions('java', 'java', 50)].filter(([key]) => key.startsWith('user-'))
+  assert.ok(pairs.length > 5 && pairs.every(([, partition]) => partition < 49))
+  return pairs.join('\n')
+}
+
+/** Returns a file whose fields have names that the page cannot recognize. */
+function fileWithUnusualFields() {
+  return {
+    name: '<i>.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(`who,where\n${javaPairs()}\n`),
+  }
 }
 
 async function drop(page, file) {
-  const dropped = await page.evaluateHandle(([text, name]) => {
-    const data = new DataTransfer()
-    data.items.add(new File([text], name))
-    return data
-  }, [readFileSync(file, 'utf8'), file.split('/').pop()])
+  const dropped = await page.evaluateHandle(
+    ([text, name]) => {
+      const data = new DataTransfer()
+      data.items.add(new File([text], name))
+      return data
+    },
+    [readFileSync(file, 'utf8'), file.split('/').pop()],
+  )
   await page.dispatchEvent('#drop', 'drop', { dataTransfer: dropped })
+  await page.fill('#topic-partitions', '12')
   await page.waitForSelector('#split .verdict')
   await answered(page)
 }
@@ -73,77 +145,140 @@ async function drop(page, file) {
 test('keys that are typed get the partitions of the real clients', async () => {
   const page = await open()
   await page.selectOption('#key-format', 'hex')
-  let compared = 0
-  for (const [client, partitioner] of [
+  const clients = [
     ['java', 'java'],
     ['librdkafka', 'librdkafka:consistent_random'],
     ['sarama', 'sarama:hash'],
-  ]) {
-    const { partitions, rows } = JSON.parse(readFileSync(`tests/vectors/${client}.json`, 'utf8'))
-    const keys = rows.filter(({ key }) => key?.length > 0 && key.length < 200)
-    for (const n of [6, 50, 2147483647]) {
-      const column = partitions.indexOf(n)
-      const shown = await page.evaluate(async ([keys, n, client]) => {
+  ]
+  for (const n of [6, 50, 2147483647]) {
+    const expected = {}
+    for (const [client, partitioner] of clients) {
+      const { partitions, rows } = JSON.parse(readFileSync(`tests/vectors/${client}.json`, 'utf8'))
+      for (const row of rows.filter(({ key }) => key?.length > 0 && key.length < 200)) {
+        expected[row.key] ??= {}
+        expected[row.key][client] = row[partitioner][partitions.indexOf(n)]
+      }
+    }
+    const keys = Object.keys(expected)
+    assert.ok(keys.length > 100, `${keys.length} keys`)
+
+    const shown = await page.evaluate(
+      async ([keys, n, clients]) => {
         const type = (id, text) => {
           const field = document.getElementById(id)
           field.value = text
           field.dispatchEvent(new Event('input'))
         }
-        const came = []
+        const partitionOf = (client) => {
+          const names = [...document.querySelectorAll('#places .first')]
+          const group = names.find((it) => it.textContent.split(', ').includes(client))
+          return Number(group?.closest('li').querySelector('.partition').textContent)
+        }
+        const came = {}
         type('partitions', n)
         for (const key of keys) {
           type('key', key)
           while (document.querySelector('.waits')) await new Promise((later) => setTimeout(later))
-          const places = [...document.querySelectorAll('#places li')]
-          const names = (place) => [...place.querySelectorAll('.first')].flatMap((it) => it.textContent.split(', '))
-          const place = places.find((it) => names(it).includes(client))
-          came.push(place && Number(place.querySelector('.partition').textContent))
+          came[key] = Object.fromEntries(clients.map(([client]) => [client, partitionOf(client)]))
         }
         return came
-      }, [keys.map(({ key }) => key), n, client])
-      assert.deepEqual(shown, keys.map((row) => row[partitioner][column]), `${client}, ${n} partitions`)
-      compared += shown.length
-    }
+      },
+      [keys, n, clients],
+    )
+    assert.deepEqual(shown, expected, `${n} partitions`)
   }
-  assert.ok(compared > 500, `${compared} keys`)
 })
 
 test('a file that is dropped is diagnosed as by the command', async () => {
   const page = await open()
   await drop(page, EXAMPLE)
-  for (const [command, place] of [['identify', '#identified'], ['split-keys', '#split']]) {
+  for (const [command, place] of [
+    ['identify', '#identified'],
+    ['split-keys', '#split'],
+  ]) {
     const { stdout } = spawnSync(COPARTITION, [command, EXAMPLE, '-n', '12'], { encoding: 'utf8' })
     const said = stdout.split('\n\n')[0].replaceAll('\n', ' ')
     const name = `${EXAMPLE.split('/').pop()}: `
     assert.equal(name + (await page.textContent(`${place} .verdict`)), said)
   }
-  assert.equal(await page.inputValue('#topic-partitions'), '12')
   assert.match(await page.textContent('#identified'), /partitioner=murmur2_random/)
   assert.equal(await page.locator('#topic').getByRole('heading', { name: 'What to do' }).count(), 1)
 })
 
 test('keys with partitions can be pasted', async () => {
   const page = await open()
-  const { partitions, rows } = JSON.parse(readFileSync('tests/vectors/sarama.json', 'utf8'))
-  const column = partitions.indexOf(12)
-  const isText = ({ key }) => /^([2-6][0-9a-f]|7[0-9a-e])+$/.test(key ?? '')
-  const pairs = rows.filter(isText).map((row) => `${Buffer.from(row.key, 'hex')},${row['sarama:hash'][column]}`)
+  const pairs = [...realPartitions('sarama', 'sarama:hash', 12)]
   assert.ok(pairs.length > 20, `${pairs.length} pairs`)
-  await page.fill('#pairs', pairs.join('\n'))
-  await page.waitForSelector('#identified .verdict')
-  await answered(page)
+  await fill(page, { pairs: pairs.join('\n'), 'topic-partitions': 12 })
   assert.match(await page.textContent('#identified .verdict'), /sarama/)
   await page.fill('#pairs', 'user-3')
   await page.waitForSelector('#identified .error')
-  assert.match(await page.textContent('#identified .error'), /a key and its partition, such as user-3,5/)
+  assert.match(
+    await page.textContent('#identified .error'),
+    /a key and its partition, such as user-3,5/,
+  )
+})
+
+test('text that replaces the pasted keys is another topic, and an edit is not', async () => {
+  const page = await open()
+  await paste(page, javaPairs())
+  await fill(page, { 'topic-partitions': 50 })
+  await page.press('#pairs', 'Control+End')
+  await page.press('#pairs', 'Enter')
+  assert.equal(await page.inputValue('#topic-partitions'), '50')
+
+  await paste(page, readFileSync('examples/data/orders.ndjson', 'utf8'))
+  assert.equal(await page.inputValue('#topic-partitions'), '')
+  assert.match(await page.textContent('#identified'), /^How many partitions/)
+})
+
+test('the last pasted line counts without a line break', async () => {
+  const page = await open()
+  const [key, partition] = javaPairs().split('\n')[0].split(',')
+  await paste(page, `${javaPairs()}\n${key},${partition === '1' ? 2 : 1}`)
+  await fill(page, { 'topic-partitions': 50 })
+  assert.match(await page.textContent('#split .verdict'), /^1 of \d+ keys? is on more than one/)
+})
+
+test('the suggested partition count follows the topic, and a typed one stays', async () => {
+  const page = await open()
+  await showExample(page)
+  await fill(page, { 'topic-partitions': 120 })
+  await fill(page, { 'topic-partitions': 15 })
+  assert.equal(await page.inputValue('#to'), '30')
+
+  await fill(page, { to: 8, 'topic-partitions': 12 })
+  assert.equal(await page.inputValue('#to'), '8')
+})
+
+test('a question is not sent if a newer one has replaced it', async () => {
+  const page = await open()
+  await page.evaluate(() => {
+    const send = Worker.prototype.postMessage
+    window.sentKeys = []
+    Worker.prototype.postMessage = function (message) {
+      window.sentKeys.push(message.question.explain.key)
+      send.call(this, message)
+    }
+    const field = document.getElementById('key')
+    for (field.value of ['a', 'b', 'c']) field.dispatchEvent(new Event('input'))
+  })
+  await answered(page)
+  assert.deepEqual(await page.evaluate(() => window.sentKeys), ['c'])
 })
 
 test('every way to write a key is known', async () => {
   const page = await open()
-  const formats = await page.$$eval('#key-format option', (options) => options.map(({ value }) => value))
+  const formats = await page.$$eval('#key-format option', (options) =>
+    options.map(({ value }) => value),
+  )
   for (const format of formats) {
     await page.selectOption('#key-format', format)
-    const key = { 'uuid-bytes': '00000000-0000-0000-0000-000000000000', boolean: 'true', base64: 'YWI=' }[format]
+    const key = {
+      'uuid-bytes': '00000000-0000-0000-0000-000000000000',
+      boolean: 'true',
+      base64: 'YWI=',
+    }[format]
     if (format !== 'none') await page.fill('#key', key ?? '1000')
     await answered(page)
     assert.equal(await page.$('#verdict.error'), null, format)
@@ -163,6 +298,278 @@ test('a link has the key only if the user wants that', async () => {
   assert.equal(await again.inputValue('#key'), 'secret')
 })
 
+test('a client with several partitioners can be matched by each of them', async () => {
+  const page = await open()
+  for (const like of [
+    'redpanda-connect:redpanda',
+    'confluent-kafka-javascript:kafkajs',
+    'kafka-go:murmur2',
+  ]) {
+    await page.selectOption('#like', like)
+    await answered(page)
+    assert.equal(await page.textContent('#settings pre'), "'partitioner': 'murmur2_random'", like)
+  }
+  assert.match(
+    await page.textContent('#like [value="redpanda-connect:fnv1a_hash"]'),
+    /with the output kafka/,
+  )
+})
+
+test('every entry of both lists has an answer', async () => {
+  const page = await open()
+  for (const id of ['client', 'like']) {
+    const answers = await page.$eval(`#${id}`, async (list) => {
+      const [answers, selected] = [[], list.value]
+      for (const name of [...Array.from(list.options, ({ value }) => value), selected]) {
+        list.value = name
+        list.dispatchEvent(new Event('input'))
+        while (document.querySelector('.waits')) await new Promise((later) => setTimeout(later))
+        answers.push([name, document.querySelector('#settings .verdict')?.textContent])
+      }
+      return answers
+    })
+    assert.ok(answers.length > 50, `${answers.length} entries`)
+    assert.deepEqual(
+      answers.filter(([, verdict]) => !verdict || verdict.includes('--like')),
+      [],
+    )
+  }
+})
+
+test('a client with two partitioners is shown on both partitions, with the conditions', async () => {
+  const page = await open()
+  for (const [line, client, partitioner] of [
+    [/^redpanda-connect with the output kafka$/, 'redpanda-connect', 'redpanda-connect:fnv1a_hash'],
+    [/^redpanda-connect with the output redpanda/, 'franz-go', 'franz-go'],
+    [/^confluent-kafka-javascript with no kafkaJS/, 'librdkafka', 'librdkafka:consistent_random'],
+    [/^confluent-kafka-javascript with a kafkaJS/, 'librdkafka', 'librdkafka:murmur2_random'],
+  ]) {
+    const place = page.locator('#places li', { has: page.getByText(line) })
+    const expected = realPartitions(client, partitioner, 6).get('user-3')
+    assert.deepEqual(await place.locator('.partition').allTextContents(), [String(expected)])
+  }
+})
+
+test('there is no verdict on a topic before its partition count is known', async () => {
+  const page = await open()
+  await paste(page, javaPairs())
+  assert.equal(await page.inputValue('#topic-partitions'), '')
+  assert.equal(await page.locator('#topic .verdict').count(), 0)
+  const highest = Math.max(...javaPairs().match(/\d+$/gm))
+  assert.match(
+    await page.textContent('#identified'),
+    new RegExp(`How many partitions.* at least ${highest + 1}\\.`),
+  )
+  assert.match(await page.textContent('#plan .source'), /any keys/)
+
+  await fill(page, { 'topic-partitions': 50 })
+  assert.match(await page.textContent('#identified .verdict'), /matches java/)
+})
+
+test('the pairs of the placeholder are those of Java', async () => {
+  const page = await open()
+  const java = realPartitions('java', 'java', 6)
+  for (const line of (await page.getAttribute('#pairs', 'placeholder')).split('\n')) {
+    const [key, partition] = line.split(',')
+    assert.equal(Number(partition), java.get(key), key)
+  }
+})
+
+test('a deleted partition count stays blank, and the plan follows the new one', async () => {
+  const page = await open()
+  await showExample(page)
+  await fill(page, { 'topic-partitions': '' })
+  assert.equal(await page.inputValue('#topic-partitions'), '')
+  assert.equal(await page.locator('#topic .verdict').count(), 0)
+
+  await page.locator('#topic-partitions').pressSequentially('16')
+  await answered(page)
+  assert.equal(await page.inputValue('#topic-partitions'), '16')
+  assert.equal(await page.inputValue('#from'), '16')
+})
+
+test('each report names its file, also when that file is chosen again', async () => {
+  const page = await open()
+  const titles = () => page.locator('.source').allTextContents()
+  const titlesFor = (name) =>
+    ['Partitioners', 'Split keys', 'For the records'].map((title) => `${title} in ${name}`)
+  await chooseFile(page, EXAMPLE)
+  // A browser reports no change for the file that the field already holds.
+  assert.equal(await page.inputValue('#file'), '')
+  await showExample(page)
+  assert.deepEqual(await titles(), titlesFor('example.ndjson'))
+
+  await chooseFile(page, EXAMPLE)
+  assert.equal(await page.locator('#topic .verdict').count(), 0)
+  await fill(page, { 'topic-partitions': 12 })
+  assert.deepEqual(await titles(), titlesFor('payments-switched.ndjson'))
+})
+
+test('the plan is for any keys with another partition count, or once the file is removed', async () => {
+  const page = await open()
+  await showExample(page)
+  await fill(page, { from: 6, to: 8 })
+  assert.match(await page.textContent('#plan'), /^For any keys\s*75\.0% of all keys/)
+
+  await fill(page, { from: 12, to: 24 })
+  assert.match(await page.textContent('#plan .source'), /example\.ndjson/)
+  await page.click('#remove')
+  await answered(page)
+  assert.match(await page.textContent('#plan'), /^For any keys\s*50\.0% of all keys/)
+  assert.ok(await page.isHidden('#topic'))
+})
+
+test('an answer that arrives after its file was removed is not shown', async () => {
+  const page = await open()
+  await showExample(page)
+  await page.evaluate(() => {
+    document.getElementById('topic-partitions').dispatchEvent(new Event('input'))
+    document.getElementById('remove').click()
+  })
+  // These requests are sent after those of the example.
+  await paste(page, javaPairs())
+  assert.doesNotMatch(await page.textContent('main'), /example\.ndjson/)
+  assert.equal(await page.locator('#topic .verdict').count(), 0)
+})
+
+test('a partition with many digits is on one line, also on a phone', async () => {
+  const page = await open(PHONE)
+  for (const partitions of [1000, 2147483647]) {
+    await fill(page, { partitions })
+    const [text, lines] = await page.$eval('#places .partition', (number) => {
+      const range = new Range()
+      range.selectNodeContents(number)
+      return [number.textContent, range.getClientRects().length]
+    })
+    assert.deepEqual(
+      [Number(text), lines],
+      [realPartitions('java', 'java', partitions).get('user-3'), 1],
+    )
+    assert.ok(
+      (await page.evaluate(() => document.documentElement.scrollWidth)) <= PHONE.viewport.width,
+    )
+  }
+})
+
+test('a link opens on its answer in a tab that shows the page already', async () => {
+  const page = await open({}, '#like=sarama')
+  await page.goto(`${address}#partitions=50&key=user-4&client=kafkajs&from=6&to=8`)
+  await page.waitForSelector('#verdict:has-text("user-4")')
+  await answered(page)
+  assert.equal(
+    Number(await page.textContent('#places .partition')),
+    realPartitions('java', 'java', 50).get('user-4'),
+  )
+  assert.match(await page.textContent('#settings .verdict'), /^kafkajs.* matches java/)
+  assert.match(await page.textContent('#plan .verdict'), /^75\.0%/)
+})
+
+test('a link without its key asks for one, and a link with an unknown value names it', async () => {
+  const page = await open()
+  await page.selectOption('#key-format', 'long')
+  await fill(page, { key: 42 })
+  const withoutKey = await open({}, new URL(page.url()).hash)
+  assert.equal(await withoutKey.textContent('#verdict'), 'Enter a key.')
+  assert.equal(await withoutKey.locator('.error, #places li').count(), 0)
+
+  const unknown = await open({}, '#key-format=json&like=nobody')
+  assert.match(await unknown.textContent('#verdict.error'), /"json"/)
+  assert.match(await unknown.textContent('#settings .error'), /"nobody"/)
+})
+
+test('a message names the fields of the page, whose values apply to one file only', async () => {
+  const page = await open()
+  await chooseFile(page, fileWithUnusualFields())
+  assert.doesNotMatch(await page.textContent('#identified .error'), /--/)
+  await page.locator('#identified').getByRole('link', { name: 'Key field' }).first().click()
+  await page.keyboard.type('who')
+  await fill(page, { 'partition-field': 'where', 'topic-partitions': 50 })
+  assert.match(await page.textContent('#identified'), /^Partitioners in <i>\.csv\s*matches java/)
+
+  await showExample(page)
+  assert.equal(await page.inputValue('#key-field'), '')
+})
+
+test('a path of the docs is a link to that page', async () => {
+  const page = await open()
+  await showExample(page)
+  const links = await page.$$eval('.answer a', (all) => all.map(({ pathname }) => pathname))
+  assert.ok(
+    links.includes('/docs/drop-in/') && links.includes('/docs/tasks/new-topic/'),
+    String(links),
+  )
+  assert.deepEqual(
+    links.filter((path) => !existsSync(join(SITE, path, 'index.html'))),
+    [],
+  )
+})
+
+test('blank fields get a name or a prompt', async () => {
+  const page = await open()
+  await fill(page, { key: '' })
+  assert.match(await page.textContent('#verdict'), /^empty key: /)
+  await fill(page, { partitions: '', to: '' })
+  assert.equal(await page.textContent('#verdict'), 'Enter the number of partitions.')
+  assert.equal(await page.textContent('#plan'), 'Enter both partition counts.')
+})
+
+test('one click shows the other settings', async () => {
+  const page = await open()
+  await page.click('#every-setting > summary')
+  assert.ok(await page.getByRole('heading', { name: 'Every partitioner' }).isVisible())
+})
+
+test('a button that was clicked twice gets its label back', async () => {
+  const page = await open({ permissions: ['clipboard-write'] })
+  await page.clock.install()
+  await page.clock.pauseAt(Date.now() + 3_600_000)
+  for (let clicks = 0; clicks < 2; clicks++) {
+    await page.click('#share')
+    await page.waitForSelector('#share:text-is("Copied")')
+  }
+  await page.clock.runFor(60_000)
+  assert.equal(await page.textContent('#share'), 'Copy link')
+})
+
+test('every picture of every page exists', () => {
+  const pictures = []
+  for (const file of readdirSync(SITE, { recursive: true }).filter((file) =>
+    file.endsWith('.html'),
+  )) {
+    const html = readFileSync(join(SITE, file), 'utf8')
+    for (const [, target] of html.matchAll(/<(?:img|source)\b[^>]*? src(?:set)?="([^"]*)"/g)) {
+      pictures.push(new URL(target, address + file).pathname)
+    }
+  }
+  assert.ok(
+    pictures.includes('/docs/report-dark.png') && pictures.includes('/docs/report-light.png'),
+  )
+  assert.deepEqual(
+    pictures.filter((path) => !existsSync(join(SITE, path))),
+    [],
+  )
+})
+
+test('on a phone, code in a table of the docs breaks only between words', async () => {
+  const page = await browser.newPage(PHONE)
+  await page.goto(`${address}start/`)
+  const lines = await page
+    .locator('td code', { hasText: 'NewMurmur2Partitioner' })
+    .evaluate((code) => code.getClientRects().length)
+  assert.ok(lines <= 3, `${lines} lines`)
+})
+
+test('a search for "hot partition" finds the page on choosing a key', async () => {
+  const page = await browser.newPage()
+  await page.goto(`${address}start/`)
+  await page.click('.md-search__button')
+  await page.getByRole('combobox').fill('hot partition')
+  await page
+    .locator('a[href*="choose-a-key/"]', { hasText: /hot partition/ })
+    .first()
+    .waitFor()
+})
+
 test('the page answers without a network after it was opened once', async () => {
   const page = await open()
   await page.evaluate(() => navigator.serviceWorker.ready)
@@ -170,23 +577,41 @@ test('the page answers without a network after it was opened once', async () => 
   await page.reload()
   await answered(page)
   assert.equal(await page.textContent('#places .partition'), '5')
+  await showExample(page)
+})
+
+test('the first visit can read a file after the network has gone', async () => {
+  const page = await open()
+  await page.waitForFunction(() => navigator.serviceWorker.controller)
+  await page.context().setOffline(true)
+  await showExample(page)
+  assert.match(await page.textContent('#identified .source'), /example\.ndjson/)
 })
 
 test('everybody can use it, on a phone and on a screen, in light and in dark', async () => {
   for (const colorScheme of ['light', 'dark']) {
-    for (const [device, width, height] of [['phone', 390, 844], ['screen', 1280, 900]]) {
+    for (const [device, width, height] of [
+      ['phone', 360, 780],
+      ['screen', 1280, 900],
+    ]) {
       // A result that is still fading in would have too little contrast.
       const page = await open({ colorScheme, viewport: { width, height }, reducedMotion: 'reduce' })
-      const picture = (name) => ({ path: `${PAGE}-pictures/${device}-${colorScheme}-${name}.png` })
+      const picture = (name) => ({ path: `${SITE}-pictures/${device}-${colorScheme}-${name}.png` })
       await page.screenshot(picture('first'))
       await drop(page, EXAMPLE)
       await page.screenshot({ ...picture('all'), fullPage: true })
-      await page.$$eval('details', (all) => all.forEach((details) => { details.open = true }))
+      await page.$$eval('details', (all) =>
+        all.forEach((details) => {
+          details.open = true
+        }),
+      )
       await page.waitForSelector('#other-bytes .verdict')
       await answered(page)
       await page.evaluate(axe)
       const { violations, passes } = await page.evaluate(() => window.axe.run())
-      const found = violations.map(({ help, nodes }) => `${help}: ${nodes.map(({ html }) => html).join(' ')}`)
+      const found = violations.map(
+        ({ help, nodes }) => `${help}: ${nodes.map(({ html }) => html).join(' ')}`,
+      )
       assert.deepEqual(found, [], `${device}, ${colorScheme}`)
       assert.ok(passes.length > 20)
       const wide = await page.evaluate(() => document.documentElement.scrollWidth)
@@ -195,10 +620,22 @@ test('everybody can use it, on a phone and on a screen, in light and in dark', a
   }
 })
 
-test('it is small, complains about nothing and loads nothing from elsewhere', () => {
-  // As servers send them. The module for files is loaded in the background.
-  const first = readdirSync(PAGE).filter((file) => !['copartition.wasm', 'example.ndjson'].includes(file))
-  const bytes = first.reduce((sum, file) => sum + gzipSync(readFileSync(join(PAGE, file)), { level: 9 }).length, 0)
+test('it is small, complains about nothing and loads nothing from elsewhere', async () => {
+  // The service worker loads the code for files in the background, after the first answer.
+  const page = await browser.newPage({ serviceWorkers: 'block' })
+  const files = new Set(['service-worker.js'])
+  page
+    .context()
+    .on('request', (request) => files.add(new URL(request.url()).pathname.slice(1) || 'index.html'))
+  await page.goto(address)
+  await answered(page)
+  assert.ok(files.has('copartition-keys.wasm'))
+
+  // Servers send the files compressed.
+  const sizes = [...files].map(
+    (file) => gzipSync(readFileSync(join(SITE, file)), { level: 9 }).length,
+  )
+  const bytes = sizes.reduce((sum, size) => sum + size)
   assert.ok(bytes < 200_000, `${bytes} bytes`)
   assert.deepEqual(wrong, [])
 })

@@ -137,8 +137,8 @@ pub use questions::compare::{
     DifferentKey, Remedy, TopicToCompare, compare,
 };
 pub use questions::explain::{
-    ClientsOnPartition, EquivalentClients, ExplainOptions, ExplainedKey, Explanation,
-    PartitionerAnswer, PartitionerKind, SameHere,
+    ClientCondition, ClientsOnPartition, EquivalentClients, ExplainOptions, ExplainedKey,
+    Explanation, PartitionerAnswer, PartitionerKind, SameHere,
 };
 #[cfg(feature = "command")]
 pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, WriteOrder};

@@ -33,6 +33,7 @@
 //! build, such as that of the tests, `free` would replace the C library's function.
 
 mod count;
+mod names;
 mod question;
 #[cfg(feature = "records")]
 mod records;

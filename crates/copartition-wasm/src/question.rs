@@ -21,16 +21,16 @@ use copartition_analysis::{
 #[cfg(feature = "records")]
 use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, list_clients};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
-use crate::count::parse_partition_count;
+use crate::count::RawPartitionCount;
+use crate::names::list_names;
 #[cfg(feature = "records")]
 use crate::records::{Records, TopicAnalysis};
 
 /// A request to the module, such as `{"explain":{"key":"user-3","partitions":6}}`.
 ///
-/// Each variant corresponds to the CLI command of the same name, and `PlanTopic` to `plan` with
-/// records. A partition count is a JSON number or a string of digits.
+/// Each variant except `Names` corresponds to the CLI command of the same name, and `PlanTopic` to
+/// `plan` with records. A partition count is a JSON integer or a string of digits.
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Question {
@@ -42,7 +42,7 @@ pub enum Question {
         #[serde(default)]
         key_format: Option<String>,
         /// The topic's partition count.
-        partitions: Value,
+        partitions: RawPartitionCount,
     },
     /// Shows the bytes that each serializer writes for a value.
     #[cfg(feature = "records")]
@@ -53,20 +53,20 @@ pub enum Question {
         #[serde(default)]
         key_format: Option<String>,
         /// The topic's partition count.
-        partitions: Value,
+        partitions: RawPartitionCount,
     },
     /// Computes the fraction of all possible keys that a new partition count moves.
     Plan {
         /// The partition count before the change.
-        partitions: Value,
+        partitions: RawPartitionCount,
         /// The partition count after the change.
-        to: Value,
+        to: RawPartitionCount,
     },
     /// Finds the keys of a topic that a new partition count moves.
     #[cfg(feature = "records")]
     PlanTopic {
         /// The partition count after the change.
-        to: Value,
+        to: RawPartitionCount,
         /// The name of the file with the topic's records, and how to read it. The file's content is
         /// the `records` argument of [`handle_request`].
         topic: Records,
@@ -84,6 +84,9 @@ pub enum Question {
         /// The client or partitioner to match.
         like: String,
     },
+    /// Lists names for both fields of `Settings`. The response has only the lists `clients` and
+    /// `partitioners`.
+    Names {},
     /// Lists the known Kafka clients and their partitioners.
     #[cfg(feature = "records")]
     Clients {},
@@ -150,27 +153,27 @@ fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dy
             let key = key.map(|key| encode_key(&key, key_format.as_deref())).transpose()?;
             let key_format = parse_key_format(key_format.as_deref())?;
             let options = ExplainOptions { all: true, key_format, ..Default::default() };
-            let result = options.run(key.as_deref(), parse_partition_count(&partitions)?);
+            let result = options.run(key.as_deref(), partitions.parse()?);
             serialize_response(&result, Some(result.clients_by_partition()))
         }
         #[cfg(feature = "records")]
         Question::Key { key, key_format, partitions } => {
             let options = KeyOptions {
-                partitions: Some(parse_partition_count(&partitions)?),
+                partitions: Some(partitions.parse()?),
                 key_format: parse_key_format(key_format.as_deref())?,
                 ..Default::default()
             };
             serialize_response(&options.run([key.as_bytes()])?, None)
         }
         Question::Plan { partitions, to } => {
-            let partitions = parse_partition_count(&partitions)?;
-            let to_partitions = Some(parse_partition_count(&to)?);
+            let partitions = partitions.parse()?;
+            let to_partitions = Some(to.parse()?);
             let options = PlanOptions { to_partitions, ..Default::default() };
             serialize_response(&options.run_without_records(partitions)?, None)
         }
         #[cfg(feature = "records")]
         Question::PlanTopic { to, topic } => {
-            let to_partitions = Some(parse_partition_count(&to)?);
+            let to_partitions = Some(to.parse()?);
             let options = PlanOptions { to_partitions, ..Default::default() };
             let analysis = topic.analyze(records, |count| options.start(count))?;
             serialize_topic_response(analysis, &topic.name)
@@ -190,6 +193,7 @@ fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dy
         Question::Settings { client, like } => {
             serialize_response(&find_matching_settings(&client, &like)?, None)
         }
+        Question::Names {} => Ok(serde_json::to_string(&list_names())?),
         #[cfg(feature = "records")]
         Question::Clients {} => serialize_response(&list_clients(), None),
     }

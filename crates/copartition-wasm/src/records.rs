@@ -10,9 +10,8 @@ use copartition_analysis::records::{Batch, Coverage};
 use copartition_analysis::{self as analysis, Analysis, AnalysisResult, ErrorKind, InputContext};
 use copartition_input::{DetectedInput, InputFormat, KeyField, ReadOptions, ReadPurpose, detect};
 use serde::Deserialize;
-use serde_json::Value;
 
-use crate::count::parse_partition_count;
+use crate::count::RawPartitionCount;
 
 /// The part of a request that says how to read a file of records. The file's content is passed
 /// separately.
@@ -22,7 +21,7 @@ pub struct Records {
     /// The file's name. Its extension selects the format if the content is ambiguous.
     pub name: String,
     /// The topic's partition count. The default is the highest partition in the records plus 1.
-    partitions: Option<Value>,
+    partitions: Option<RawPartitionCount>,
     /// The column or JSON field that holds the key. By default, it is detected from its name.
     key_field: Option<String>,
     /// The column or JSON field that holds the partition. By default, it is detected from its name.
@@ -48,7 +47,7 @@ impl Records {
     ) -> Result<TopicAnalysis<A::Output>, Box<dyn Error>> {
         let content: Rc<[u8]> = content.into();
         let count = match &self.partitions {
-            Some(partitions) => parse_partition_count(partitions)?,
+            Some(partitions) => partitions.parse()?,
             None => self.infer_partition_count(&content)?,
         };
 
@@ -105,13 +104,12 @@ impl Records {
     }
 }
 
-/// Adds a hint to an error about an ambiguous format, because such an error suggests CLI options
-/// that this module does not have.
+/// Adds a hint to an error about an ambiguous format, because such an error may suggest only CLI
+/// options that this module does not have.
 ///
 /// An [`ErrorKind::AmbiguousDump`] needs no hint, because its advice applies here too.
 fn add_header_hint(error: analysis::Error) -> analysis::Error {
-    const HINT: &str =
-        ". These are options of the command; here, give the file a header such as key,partition";
+    const HINT: &str = ". Or give the file a header such as key,partition";
 
     if error.kind() == ErrorKind::CannotTell { error.with_hint(HINT) } else { error }
 }

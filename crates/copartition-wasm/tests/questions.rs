@@ -106,6 +106,11 @@ fn an_invalid_request_gets_an_error_that_names_the_problem() {
             "",
             "partition count must be an integer from 1 to 2147483647, got many",
         ),
+        (
+            json!({ "plan": { "partitions": 6, "to": -1 } }),
+            "",
+            "partition count must be an integer from 1 to 2147483647, got -1",
+        ),
         (json!({ "explain": { "key": "", "partition": 6 } }), "", "unknown field `partition`"),
         (
             json!({ "identify": { "name": "pasted" } }),

@@ -16,7 +16,8 @@ use crate::{npm, virtualenv, wasm};
 const COPIED_FILES: [&str; 2] = ["index.html", "icon.svg"];
 
 /// The interactive page's files that are minified, to keep its first load small.
-const MINIFIED_FILES: [&str; 4] = ["page.css", "page.js", "worker.js", "service-worker.js"];
+const MINIFIED_FILES: [&str; 5] =
+    ["page.css", "page.js", "topic.js", "worker.js", "service-worker.js"];
 
 /// The interactive page's WebAssembly modules, each with its cargo options.
 ///
@@ -36,11 +37,12 @@ const COMPACT_SHA2_OPTION: &str =
     r#"--config=target.wasm32-unknown-unknown.rustflags=['--cfg=sha2_backend_soft="compact"']"#;
 
 /// The rustc options for the module that the page waits for. A call is small in WebAssembly, so LLVM
-/// inlines too much by default, and two of its loop optimizations add code too.
-const MIN_SIZE_OPTIONS: [&str; 3] = [
+/// inlines too much by default, and three optimizations of loops and loads add code too.
+const MIN_SIZE_OPTIONS: [&str; 4] = [
     "-Cllvm-args=-inline-call-penalty=5",
     "-Cllvm-args=-disable-lsr",
     "-Cllvm-args=-disable-machine-licm",
+    "-Cllvm-args=-enable-load-pre=false",
 ];
 
 /// The README at the root of the checkout.
@@ -62,7 +64,7 @@ pub fn build(workspace: &Workspace) -> Result {
 }
 
 /// Writes the interactive page and its WebAssembly modules into `destination`.
-pub fn build_interactive_page(workspace: &Workspace, destination: &Path) -> Result {
+fn build_interactive_page(workspace: &Workspace, destination: &Path) -> Result {
     for (file_name, options, rustc_options) in WASM_MODULES {
         let module = wasm::build(workspace, "copartition-wasm", options, rustc_options)?;
         copy(&module, &destination.join(file_name))?;
@@ -87,6 +89,7 @@ pub fn build_interactive_page(workspace: &Workspace, destination: &Path) -> Resu
 /// Renders the docs with Zensical.
 fn build_docs(workspace: &Workspace) -> Result {
     collect_pages(workspace)?;
+    copy(&workspace.path("site/docs.css"), &workspace.target_path("pages/docs.css"))?;
 
     // Zensical only writes below the directory of its configuration file.
     let configuration = workspace.target_path("zensical.toml");
@@ -96,8 +99,8 @@ fn build_docs(workspace: &Workspace) -> Result {
     run(workspace.command(python).args(arguments).arg(configuration).env("NO_COLOR", "1"))
 }
 
-/// Fills `target/pages` with every file that links lead to, starting at the two READMEs. Markdown
-/// files are adapted for Zensical, and other files are copied unchanged.
+/// Fills `target/pages` with every file that links and pictures lead to, starting at the two READMEs.
+/// Markdown files are adapted for Zensical, and other files are copied unchanged.
 fn collect_pages(workspace: &Workspace) -> Result {
     let root = workspace.path("");
     let destination = workspace.target_path("pages");
@@ -114,7 +117,9 @@ fn collect_pages(workspace: &Workspace) -> Result {
         let markdown = group_into_tabs(&strip_fence_annotations(&read(&root.join(&file))?));
         let directory = file.parent().unwrap_or(Path::new(""));
         let (markdown, linked_files) = rewrite_links(&markdown, &root, directory);
-        for linked in linked_files {
+        for linked in
+            linked_files.into_iter().chain(find_html_pictures(&markdown, &root, directory))
+        {
             if seen.insert(linked.clone()) {
                 pending.push(linked);
             }
@@ -150,6 +155,18 @@ fn rewrite_links(markdown: &str, root: &Path, directory: &Path) -> (String, Vec<
         }
     }
     (output, linked_files)
+}
+
+/// Returns the files that a page's HTML elements show, such as those in a `<picture>`. Those paths
+/// and the page's `directory` are relative to `root`.
+fn find_html_pictures(markdown: &str, root: &Path, directory: &Path) -> Vec<PathBuf> {
+    [" src=\"", " srcset=\""]
+        .into_iter()
+        .flat_map(|attribute| markdown.split(attribute).skip(1))
+        .filter_map(|piece| piece.split_once('"'))
+        .map(|(target, _)| normalize_path(&directory.join(target)))
+        .filter(|picture| root.join(picture).is_file())
+        .collect()
 }
 
 /// Resolves the `.` and `..` components of a relative path without accessing the file system.

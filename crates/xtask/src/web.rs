@@ -1,8 +1,7 @@
-//! The `web` suite, which tests everything that runs as WebAssembly in JavaScript: the site's
-//! interactive page, and the npm package without its native module.
+//! The `web` suite, which tests everything that runs as WebAssembly in JavaScript: the site with
+//! its interactive page, and the npm package without its native module.
 
 use crate::error::Result;
-use crate::files::remove_directory;
 use crate::process::run_tests;
 use crate::tool_versions::ToolVersions;
 use crate::workspace::Workspace;
@@ -11,9 +10,7 @@ use crate::{node, npm, parity, site, tools};
 /// Runs the parity tests, `tests/web` and the npm package's own tests on the WebAssembly builds.
 /// Returns how many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
-    let page = workspace.target_path("page");
-    remove_directory(&page)?;
-    site::build_interactive_page(workspace, &page)?;
+    site::build(workspace)?;
     let project = node::stage_wasm(workspace)?;
 
     let newest_node = npm::install_node(workspace, &ToolVersions::load()?.node.newest)?;
@@ -34,7 +31,7 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
             .args(["--test", "--test-reporter=spec"])
             .args(["tests/web/page.test.mjs", "tests/web/package.test.mjs"])
             .env("COPARTITION", workspace.staged_path("bin/copartition"))
-            .env("PAGE", page)
+            .env("SITE", workspace.target_path("site"))
             .env("PROJECT", &project)
             .env("TOOLS", npm::install_tools(workspace, "web")?),
     )?;

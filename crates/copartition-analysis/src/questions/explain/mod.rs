@@ -7,8 +7,8 @@ use copartition::key::KeyFormat;
 use copartition::{CLIENTS, PARTITIONERS, PartitionCount, Partitioner, RULES, Rule, Usage};
 
 pub use self::result::{
-    ClientsOnPartition, EquivalentClients, ExplainedKey, Explanation, PartitionerAnswer,
-    PartitionerKind, SameHere,
+    ClientCondition, ClientsOnPartition, EquivalentClients, ExplainedKey, Explanation,
+    PartitionerAnswer, PartitionerKind, SameHere,
 };
 use crate::answer::SCHEMA_VERSION;
 use crate::key::{KeyDisplay, PlacementKind, Policy, RuleInput, ShownKey, assigned_partition};

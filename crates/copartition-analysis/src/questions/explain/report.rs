@@ -3,11 +3,13 @@
 //! The report groups the clients whose defaults do the same with the key. Two groups can reach the
 //! same partition by coincidence, so it also says how often their rules differ for other keys.
 
-use copartition::{CLIENTS, EmptyKey, NullKey, PartitionCount, Partitioner, Usage, resolve};
+use copartition::{
+    CLIENTS, Client, EmptyKey, NullKey, PartitionCount, Partitioner, Usage, resolve,
+};
 
 use super::{
-    ClientsOnPartition, EquivalentClients, Explanation, PartitionerAnswer, PartitionerKind,
-    SameHere,
+    ClientCondition, ClientsOnPartition, EquivalentClients, Explanation, PartitionerAnswer,
+    PartitionerKind, SameHere,
 };
 use crate::answer::{AnalysisResult, CsvTable, RowSink, StandaloneRow};
 use crate::key::Policy;
@@ -18,7 +20,7 @@ use crate::report::{Report, ReportBlock, Severity, TableColumn, TableRow, format
 impl AnalysisResult for Explanation {
     fn to_report(&self, _name: &str, _max_rows: usize) -> Report {
         let (key, partition_count) = (self.query.key.to_text(), self.query.partitions);
-        let groups = self.group_clients();
+        let groups = self.group_clients(|row| row.usage == Usage::Default);
         let headline = self.headline(&groups);
         let title = format!("Where each client puts {key}, with {partition_count} partitions");
         let mut report = Report::new(title, headline, Severity::Ok).with_subject(&key);
@@ -93,6 +95,8 @@ struct ClientGroup {
     reason: String,
     /// The clients' names, the best known first.
     clients: Vec<&'static str>,
+    /// The conditions of those clients that have two partitioners.
+    conditions: Vec<ClientCondition>,
 }
 
 /// The best-known clients, in the order in which the report lists them.
@@ -128,7 +132,7 @@ impl ClientGroup {
 
 impl Explanation {
     /// Groups the clients by the partition that their default settings give the key. The best-known
-    /// clients come first.
+    /// clients come first. A client with two partitioners is listed for both.
     ///
     /// ```
     /// use copartition::PartitionCount;
@@ -142,7 +146,8 @@ impl Explanation {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn clients_by_partition(&self) -> Vec<ClientsOnPartition> {
-        let groups = self.group_clients();
+        let groups = self
+            .group_clients(|row| row.usage == Usage::Default || row.back_end_condition().is_some());
         let has_key = self.query.key.bytes().is_some();
         let mut partitions: Vec<ClientsOnPartition> = Vec::new();
         for group in &groups {
@@ -157,6 +162,7 @@ impl Explanation {
             };
             let clients = EquivalentClients {
                 names: group.clients.clone(),
+                conditions: group.conditions.clone(),
                 rule: group.reason.clone(),
                 coincidence,
             };
@@ -200,27 +206,35 @@ impl Explanation {
         }
     }
 
-    /// Groups the clients by what their defaults do with the key. Groups with a partition come
-    /// first, and among those the best-known clients. A client is left out if it hashes another
-    /// value, which the key lacks or is only assumed to be.
-    fn group_clients(&self) -> Vec<ClientGroup> {
+    /// Groups the rows for which `is_listed` is true by what they do with the key. Groups with a
+    /// partition come first, and among those the best-known clients. A client is left out if it
+    /// hashes another value, which the key lacks or is only assumed to be.
+    fn group_clients(&self, is_listed: fn(&Client) -> bool) -> Vec<ClientGroup> {
         let mut groups: Vec<ClientGroup> = Vec::new();
-        for client in CLIENTS.iter().filter(|client| client.usage == Usage::Default) {
+        for client in CLIENTS.iter().filter(|client| is_listed(client)) {
             let mut answers = self.answers.iter();
             let answer = answers.find(|answer| answer.partitioner.name() == client.partitioner);
             let Some(answer) = answer.filter(|answer| answer.is_decided_by_key()) else { continue };
             let reason = self.describe_reason(answer);
+            let condition = client
+                .back_end_condition()
+                .map(|condition| ClientCondition { client: client.name, condition });
             match groups
                 .iter_mut()
                 .find(|group| group.partition == answer.partition && group.reason == reason)
             {
-                Some(group) if group.clients.contains(&client.name) => {}
-                Some(group) => group.clients.push(client.name),
+                Some(group) => {
+                    if !group.clients.contains(&client.name) {
+                        group.clients.push(client.name);
+                    }
+                    group.conditions.extend(condition);
+                }
                 None => groups.push(ClientGroup {
                     partition: answer.partition,
                     partitioner: answer.partitioner,
                     reason,
                     clients: vec![client.name],
+                    conditions: Vec::from_iter(condition),
                 }),
             }
         }

@@ -61,10 +61,22 @@ pub struct ClientsOnPartition {
 pub struct EquivalentClients {
     /// The clients' names, the best known first.
     pub names: Vec<&'static str>,
+    /// The clients in `names` that have two partitioners, each with the condition under which it
+    /// belongs to this group.
+    pub conditions: Vec<ClientCondition>,
     /// The rule that gives the partition, or how the client chooses one.
     pub rule: String,
     /// How often these clients differ from the partition's first group; null for that group.
     pub coincidence: Option<String>,
+}
+
+/// The condition under which a client with two partitioners uses one of them.
+#[derive(Clone, Debug, Serialize)]
+pub struct ClientCondition {
+    /// The client's name.
+    pub client: &'static str,
+    /// The condition, such as `with the output kafka`.
+    pub condition: &'static str,
 }
 
 /// What one partitioner does with the key.
