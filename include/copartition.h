@@ -427,8 +427,8 @@ size_t cop_partitioner_why(const char *name, char *out, size_t size);
 /**
  * Writes a warning if the partitioner that `name` resolves to may be the wrong one.
  *
- * For example, the named version has not been tested, is too old or is ambiguous, or the name
- * covers only one of the tool's back ends.
+ * For example, the named version has not been tested, or the name covers only one of the tool's
+ * back ends.
  *
  * Writes to `out` and allocates memory like cop_partitioner_why. Returns the length of the
  * complete warning without the NUL, or 0 if there is no warning or the name is unknown.
@@ -445,8 +445,8 @@ const char *cop_partitioner_name(const cop_partitioner *partitioner);
 
 /**
  * Returns the name of the input that the client hashes: "key", or another input such as "database"
- * or "partition_key". cop_partition hashes whatever bytes it is given, so pass this input as its
- * key.
+ * or "partition_key". If the client never hashes the key, like Maxwell, cop_partition returns
+ * COP_STATUS_KEY_NOT_HASHED. Otherwise pass this input as its key.
  *
  * The string is valid until the program exits. Returns NULL if `partitioner` is NULL.
  */

@@ -145,7 +145,8 @@ export class Partitioner {
   readonly nullKey: string
   /**
    * What the client hashes: `key`, or another input such as `database` or `partition_key`.
-   * `partition` hashes the bytes that it gets, so pass it this input.
+   * `partition` refuses a client that never hashes the key, such as Maxwell, and its error names
+   * the rule to use. For any other client, pass this input as the key.
    */
   readonly hashedInput: string
   /** The client's setting that chooses the hashed input; null if the key is hashed. */

@@ -2,6 +2,9 @@
 
 // Loads the native module. A package that was built from the sources has it beside this file, and a
 // release has a package for each platform. Without it, WebAssembly gives the same answers.
+//
+// The package has its own loader and types, because napi's loader for browsers is asynchronous, and its
+// types describe only the native module.
 
 const platform = !globalThis.Deno && require('./platform.cjs')
 

@@ -3,6 +3,9 @@
 //! In a file for Java, `\` is an escape character. In a file for kcat it is an ordinary character,
 //! except before `:` and `=`. A file does not declare its dialect, so [`parse_lines`] infers it
 //! from the settings.
+//!
+//! The crate java-properties reads neither kcat's dialect nor JAAS, and rejects text that Java
+//! accepts.
 
 use copartition_message::{Error, MAX_SETTINGS};
 

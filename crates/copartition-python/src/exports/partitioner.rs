@@ -303,7 +303,8 @@ impl Partitioner {
     }
 
     /// What the client hashes: `key`, or another input such as `database` or `partition_key`.
-    /// `partition` hashes whatever it is given, so pass this input as its `key`.
+    /// `partition` refuses a client that never hashes the key, such as Maxwell, and its error names
+    /// the rule to use. For any other client, pass this input as the key.
     ///
     /// >>> copartition.Partitioner('java', 6).hashed_input
     /// 'key'
