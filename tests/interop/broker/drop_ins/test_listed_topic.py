@@ -60,8 +60,14 @@ def send(running, topics, in_transaction=False):
 
 
 def wait_for_new_partitions(running, topics, in_transaction=False):
+    """Waits until a key reaches a new partition of each topic.
+
+    The null key does not count: librdkafka places it, and can see the growth before the drop-in.
+    """
     deadline = time.monotonic() + SECONDS
-    while any(max(sent.values()) < BEFORE for sent in send(running, topics, in_transaction)):
+    while any(
+        max(without(sent, None).values()) < BEFORE for sent in send(running, topics, in_transaction)
+    ):
         assert time.monotonic() < deadline, f"{running.name} uses no new partition"
         time.sleep(0.2)
 

@@ -73,6 +73,8 @@ await follow({
     await answered
     // The client can crash if it polls while it disconnects.
     producer.setPollInterval(0)
+    // A `HighLevelProducer` has a second timer, which it never stops after a refused record.
+    clearInterval(producer._hl?.pollingRefTimeout)
     await call('disconnect')
   },
 })
