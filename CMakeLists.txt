@@ -2,7 +2,7 @@
 # it. The targets have the same names as those of the installed package: copartition::copartition
 # (shared) and copartition::static.
 
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(copartition LANGUAGES C)
 
 if(WIN32 OR CMAKE_CROSSCOMPILING)

@@ -4,7 +4,7 @@
  * - bound(n), which returns a function from a key (a Buffer or a string) to one of n partitions.
  *   This is the cheapest form: a method that unwraps a native object to get n takes twice as long.
  * - noop(), which reads no argument.
- * - threadTime(), the thread's CPU time in nanoseconds, for which Node.js 20 has no API. */
+ * - threadTime(), the thread's CPU time in nanoseconds. */
 #include <node_api.h>
 #include <stdlib.h>
 #include <time.h>

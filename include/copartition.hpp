@@ -1,5 +1,5 @@
 /*
- * A C++17 wrapper for copartition.h, with std::string_view, std::optional and exceptions.
+ * A C++ wrapper for copartition.h, with std::string_view, std::optional and exceptions.
  *
  *     copartition::partitioner java("java");
  *     std::optional<std::int32_t> partition = java.partition("user-3", 6); // 5

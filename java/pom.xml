@@ -14,15 +14,11 @@
   </licenses>
 
   <properties>
-    <endive.version>1.0.0</endive.version>
+    <endive.version>1.3.1</endive.version>
     <kafka.version>4.4.0</kafka.version>
     <kafka3.version>3.9.2</kafka3.version>
     <output>${project.basedir}/target</output>
-    <maven.compiler.release>11</maven.compiler.release>
-    <maven.compiler.testRelease>17</maven.compiler.testRelease>
-    <!-- The tests need Java 17, so -DskipTests must not even compile them on Java 11. -->
-    <skipTests>false</skipTests>
-    <maven.test.skip>${skipTests}</maven.test.skip>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- With a fixed time, the jar has the same bytes each time. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -53,7 +49,7 @@
         <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- The oldest line that is supported: the classes of 4 need Java 17. -->
+    <!-- The oldest line of Kafka Connect that is supported. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-api</artifactId>
@@ -73,13 +69,13 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
-      <version>2.13.2</version>
+      <version>2.15.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>2.0.17</version>
+      <version>2.0.20</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -96,6 +92,21 @@
     </resources>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <executions>
+          <execution>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>3.10</version></requireMavenVersion>
+                <requireJavaVersion><version>25</version></requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>run.endive</groupId>
         <artifactId>endive-compiler-maven-plugin</artifactId>
         <version>${endive.version}</version>
@@ -111,15 +122,15 @@
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.6</version>
+        <version>3.7.0</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
           <!-- The second compiler only costs time in so short a run. -->
@@ -165,7 +176,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <!-- Otherwise a second build would shade the shaded jar. -->
           <forceCreation>true</forceCreation>
@@ -210,7 +221,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-install-plugin</artifactId>
-        <version>3.1.4</version>
+        <version>3.2.0</version>
       </plugin>
     </plugins>
   </build>
@@ -237,7 +248,7 @@
                 <path>
                   <groupId>com.google.errorprone</groupId>
                   <artifactId>error_prone_core</artifactId>
-                  <version>2.42.0</version>
+                  <version>2.54.0</version>
                 </path>
               </annotationProcessorPaths>
             </configuration>

@@ -11,7 +11,7 @@ env:
 
 jobs:
   all:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -24,19 +24,21 @@ jobs:
           python-version: |
             3.15
             3.14
-            3.13
-            3.12
-            3.11
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - name: Install CMake and Maven
+        run: |
+          "$CONDA/bin/conda" create --yes --override-channels --channel conda-forge \
+              --prefix "$RUNNER_TEMP/tools" cmake=4.4 maven=3.10
+          echo "$RUNNER_TEMP/tools/bin" >>"$GITHUB_PATH"
       - run: |
           rustup toolchain install "$(cat .ci/rust-version)" --profile minimal --component clippy,rustfmt
           rustup default "$(cat .ci/rust-version)"

@@ -11,7 +11,7 @@ env:
 jobs:
   # Every suite but `oracle`. A new Rust has new lints and makes modules of other sizes, so this job's is pinned.
   test:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
@@ -33,17 +33,22 @@ jobs:
         with:
           python-version: |
             3.15
-            3.11
+            3.14
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version: "1.26"
+          go-version: "1.27"
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
+      - name: Install CMake and Maven
+        run: |
+          "$CONDA/bin/conda" create --yes --override-channels --channel conda-forge \
+              --prefix "$RUNNER_TEMP/tools" cmake=4.4 maven=3.10
+          echo "$RUNNER_TEMP/tools/bin" >>"$GITHUB_PATH"
       - run: |
           rustup toolchain install "$(cat .ci/rust-version)" --profile minimal --component clippy,rustfmt
           rustup default "$(cat .ci/rust-version)"
@@ -61,7 +66,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, macos-latest]
+        os: [ubuntu-26.04, macos-latest]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -73,7 +78,7 @@ jobs:
           python-version: "3.15"
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
       - run: rustup update stable --no-self-update
       - run: cargo xtask demo
       - run: cargo xtask test
@@ -98,7 +103,7 @@ jobs:
           python-version: "3.15"
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
       - run: rustup update stable --no-self-update
       - name: Install with pip
         run: |
@@ -124,7 +129,7 @@ jobs:
 
   # The first commands of CONTRIBUTING.md, which do not use xtask.
   development:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -135,7 +140,7 @@ jobs:
           python-version: "3.15"
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 24
+          node-version: 26
       - run: rustup update stable --no-self-update
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - run: |
@@ -150,7 +155,7 @@ jobs:
   # The oldest compiler, and librdkafka from its sources. The everyday suites install no toolchain and
   # take librdkafka ready-made.
   msrv:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -165,7 +170,7 @@ jobs:
 
   # Columns of keys by the portable code, where a step outside of memory is seen.
   miri:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -177,7 +182,7 @@ jobs:
 
   # The other native code: accesses outside of memory, and data that threads share without a lock.
   sanitize:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -185,17 +190,17 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
-          python-version: "3.13"
+          python-version: "3.14"
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          node-version: 20
+          node-version: 26
       - run: |
           rustup toolchain install nightly --profile minimal --component rust-src
           cargo xtask sanitize
 
   # The core on 64-bit Arm, and on a processor that is big-endian.
   processors:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 60
     strategy:
       matrix:
@@ -218,7 +223,7 @@ jobs:
 
   # What may come in with a dependency, as deny.toml says.
   deny:
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

@@ -261,7 +261,7 @@ pub fn arguments(data: &[u8]) {
         file.filter(|file| file.is_file()).map_or(word.into(), OsString::from)
     });
     let given: Vec<OsString> = std::iter::once("copartition".into()).chain(words).collect();
-    copartition_cli::run(&given, Box::new(io::sink()), false);
+    let _status = copartition_cli::run(&given, Box::new(io::sink()), false);
 }
 
 /// The functions of the C library. Pointers are valid or NULL, as they must be; all else is arbitrary.

@@ -1,4 +1,4 @@
-//go:build benchmark && go1.25
+//go:build benchmark
 
 // This file needs a later Go and Sarama than go.mod requires, so xtask builds it from examples/go.
 

@@ -1,6 +1,6 @@
 module github.com/copartition/copartition/go/copsarama
 
-go 1.22
+go 1.27.0
 
 require (
 	github.com/IBM/sarama v1.40.0

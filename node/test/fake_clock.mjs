@@ -1,5 +1,4 @@
-// Lets a test control time. The mock timers of node:test are missing in Node.js 20.0, and throw on
-// `clearTimeout(undefined)` in 20.11 and 22.0.
+// Lets a test control time.
 
 import { requireDev } from './checkout.mjs'
 

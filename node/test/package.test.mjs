@@ -78,10 +78,8 @@ test('loading it leaves the process as it is', () => {
   assert.equal(output.toString(), 'true\n')
 })
 
-test('it loads under the permission model, with access to the project alone', (t) => {
-  if (!process.allowedNodeEnvironmentFlags.has('--allow-addons')) return t.skip('needs Node.js 20.12')
-  const flag = ['--permission', '--experimental-permission'].find((name) => process.allowedNodeEnvironmentFlags.has(name))
-  const allowed = [flag, '--allow-addons', `--allow-fs-read=${fileURLToPath(project)}`, '--no-warnings']
+test('it loads under the permission model, with access to the project alone', () => {
+  const allowed = ['--permission', '--allow-addons', `--allow-fs-read=${fileURLToPath(project)}`, '--no-warnings']
   const program = "String(require('copartition').partition('user-3', 6))"
   assert.equal(execFileSync(process.execPath, [...allowed, '-p', program], { cwd: project }).toString(), '5\n')
 })

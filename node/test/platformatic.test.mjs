@@ -8,16 +8,13 @@ import { partition } from 'copartition'
 import { partitioner } from 'copartition/platformatic'
 import { answers, releases } from './real_clients.mjs'
 
-// The client's 2.x wants Node.js 22.
-const hasTwo = Number(process.versions.node.split('.')[0]) >= 22
-const RELEASES = releases('platformatic-kafka-1', '@platformatic/kafka').slice(0, hasTwo ? 2 : 1)
+const RELEASES = releases('platformatic-kafka-1', '@platformatic/kafka')
 const topic = 'orders'
 
-test('it runs in the releases of the client that this Node.js runs', () => {
-  const wanted = hasTwo ? ['1.35.0', '2.15.0'] : ['1.35.0']
+test('it runs in both major versions of the client', () => {
   assert.deepEqual(
     RELEASES.map(([version]) => version),
-    wanted,
+    ['1.35.0', '2.15.0'],
   )
 })
 

@@ -2,17 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { createRequire } from 'node:module'
 import { test } from 'node:test'
-import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import * as copartition from 'copartition'
-
-/** Returns the URL of one of the package's ES modules. `import.meta.resolve` needs Node.js 20.6. */
-function resolveModule(specifier) {
-  const commonJs = createRequire(import.meta.url).resolve(specifier)
-  return pathToFileURL(commonJs.replace(/\.cjs$/, '.mjs')).href
-}
 
 function sum(keys, { Partitioner, murmur2 }) {
   const partitioner = new Partitioner('java', 1000)
@@ -41,7 +33,7 @@ const inWorker = `
 `
 
 function start(data) {
-  const workerData = { ...data, copartition: resolveModule('copartition') }
+  const workerData = { ...data, copartition: import.meta.resolve('copartition') }
   return new Worker(inWorker, { eval: true, workerData })
 }
 
@@ -61,7 +53,7 @@ test('four workers and this thread ask about many records at once', async () => 
   }
   const source = `const { parentPort, workerData } = require('node:worker_threads')
     import(workerData).then((copartition) => parentPort.postMessage((${ask})(copartition)))`
-  const workerData = resolveModule('copartition')
+  const workerData = import.meta.resolve('copartition')
   const workers = Array.from({ length: 4 }, () => new Worker(source, { eval: true, workerData }))
   const answers = workers.map((worker) => once(worker, 'message'))
   const wanted = ask(copartition)
@@ -90,7 +82,7 @@ test('hooks in eight workers agree, and each keeps its own round robin', async (
     Promise.all(workerData.map((hook) => import(hook)))
       .then((hooks) => parentPort.postMessage((${ask})(...hooks)))`
   const workerData = ['kafkajs', 'platformatic'].map((hook) => {
-    return resolveModule(`copartition/${hook}`)
+    return import.meta.resolve(`copartition/${hook}`)
   })
   const workers = Array.from({ length: 8 }, () => new Worker(source, { eval: true, workerData }))
   const answers = (await Promise.all(workers.map((worker) => once(worker, 'message')))).flat()
@@ -118,7 +110,7 @@ test('a worker whose draws never let a change end can be stopped', async () => {
        parentPort.postMessage(cache.partition(3, { draw }))
        cache.onNewBatch(1, 3, { draw })
      })`,
-    { eval: true, workerData: resolveModule('copartition') },
+    { eval: true, workerData: import.meta.resolve('copartition') },
   )
   assert.deepEqual(await once(worker, 'message'), [1])
   assert.equal(await worker.terminate(), 1)

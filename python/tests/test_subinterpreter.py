@@ -5,23 +5,17 @@ import sys
 
 import pytest
 
-pytestmark = pytest.mark.skipif(sys.version_info >= (3, 12), reason="uses a module of CPython 3.11")
-
 RUN_IN_SUBINTERPRETER = """
-import sys, _xxsubinterpreters as interpreters
-interpreters.run_string(interpreters.create(isolated=False), sys.argv[1])
+import sys, _interpreters
+sys.exit(_interpreters.run_string(_interpreters.create("legacy"), sys.argv[1]))
 """
 CHECK_PRODUCER = """
 import confluent_kafka, copartition.confluent
 
 def check(**options):
     conf = {"test.mock.num.brokers": 1, "log_level": 0}
-    try:
-        producer = copartition.confluent.Producer(conf, **options)
-    except RuntimeError as error:
-        print(error, flush=True)
-    else:
-        print("created", len(producer), flush=True)
+    producer = copartition.confluent.Producer(conf, **options)
+    print("created", len(producer), flush=True)
 """
 
 
@@ -31,8 +25,8 @@ def run_in_subinterpreter(statement: str) -> str:
 
 
 @pytest.mark.parametrize("options", ["topics={'orders': 'java'}", "partitioner='kafkajs@1'"])
-def test_the_plugin_is_refused_where_it_would_hang(options: str) -> None:
-    assert "WSGIApplicationGroup %{GLOBAL}" in run_in_subinterpreter(f"check({options})")
+def test_a_producer_with_the_plugin_is_created(options: str) -> None:
+    assert run_in_subinterpreter(f"check({options})") == "created 0\n"
 
 
 def test_a_producer_without_the_plugin_is_created() -> None:

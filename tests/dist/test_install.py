@@ -44,8 +44,6 @@ def released(pattern: str) -> Path:
 def unpack(archive: Path, folder: Path) -> Path:
     """The folder that an archive has everything in."""
     with tarfile.open(archive) as opened:
-        # CPython has no filters before 3.11.4, and Debian 12 has 3.11.2.
-        opened.extraction_filter = getattr(tarfile, "data_filter", None)
         opened.extractall(folder)
     return folder / archive.name.removesuffix(".tar.gz")
 

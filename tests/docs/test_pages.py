@@ -74,9 +74,9 @@ def test_block_prints_what_it_shows(block: Block, tmp_path: Path) -> None:
         case ["go"]:
             shown, came = go(block.text, tmp_path)
         case ["c"]:
-            shown, came = c_program(block.text, tmp_path, "CC", "cc", "c11")
+            shown, came = c_program(block.text, tmp_path, "CC", "cc", "c23")
         case ["cpp"]:
-            shown, came = c_program(block.text, tmp_path, "CXX", "c++", "c++17")
+            shown, came = c_program(block.text, tmp_path, "CXX", "c++", "c++23")
         case ["sh"]:
             shown, came = beside_the_c_example(block.text, tmp_path)
         case _:

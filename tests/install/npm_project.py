@@ -6,7 +6,6 @@ import shlex
 import shutil
 import subprocess
 import threading
-import tomllib
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
@@ -14,13 +13,13 @@ from user import KEYS, PARTITIONS, ROOT, TOOLS
 
 
 def package_manager(release):
-    """Returns the executable of a release such as `npm-10`. `.bin` has only one release of each."""
+    """Returns the executable of a release such as `npm-11`. `.bin` has only one release of each."""
     package = TOOLS / "npm/package-managers/node_modules" / release
     programs = json.loads((package / "package.json").read_text("utf-8"))["bin"]
     return package / programs[release.partition("-")[0]]
 
 
-NPM = {major: package_manager(f"npm-{major}") for major in (10, 11, 12)}
+NPM = {major: package_manager(f"npm-{major}") for major in (11, 12)}
 BASICS = ["git", "node", "npm", "npx", "sh", "basename", "dirname", "readlink", "sed", "uname"]
 CHECKOUT_AND_GIT = pytest.mark.parametrize(
     "scheme",
@@ -81,14 +80,10 @@ def quick_cargo(user, native_module):
 
 
 def use_npm(user, major):
-    """Puts a release of npm first on PATH, with the newest Node.js if it needs that."""
+    """Puts a release of npm first on PATH."""
     folder = user.home / "npm-bin"
     folder.mkdir()
     (folder / "npm").symlink_to(NPM[major])
-    if major >= 12:
-        versions = tomllib.loads((ROOT / "crates/xtask/tools/versions.toml").read_text("utf-8"))
-        [node] = TOOLS.glob(f"node-{versions['node']['newest']}/node_modules/node-*/bin/node")
-        (folder / "node").symlink_to(node)
     user.env["PATH"] = f"{folder}{os.pathsep}{user.env['PATH']}"
     assert user.run("npm", "--version").startswith(f"{major}.")
 

@@ -89,7 +89,7 @@ def test_a_missing_rust_is_named(user, repository):
 def test_compiled_from_a_git_url_without_python(user, repository, analysis):
     user.env["COPARTITION_ANALYSIS"] = analysis
     user.keep_only(*BASICS, "cargo", "rustc", "cc", "as", "ld")
-    user.run(NPM[10], "install", f"git+{repository.as_uri()}")
+    user.run(NPM[11], "install", f"git+{repository.as_uri()}")
     places_the_keys(user)
     has_analysis(
         user.attempt("node", "-e", "require('copartition').probeKeys(6)"), analysis == "on"
@@ -99,9 +99,6 @@ def test_compiled_from_a_git_url_without_python(user, repository, analysis):
 @pytest.mark.slow
 @pytest.mark.wasm
 def test_compiled_and_packed_with_webassembly(user, repository):
-    # The usual Rust may lack the target, and then the suite installs another.
-    if folder := os.path.dirname(os.environ.get("COPARTITION_WASM_CARGO", "")):
-        user.env["PATH"] = f"{folder}{os.pathsep}{user.env['PATH']}"
     user.env["COPARTITION_WASM"] = "1"
     user.run(NPM[11], "pack", repository)
     user.run(NPM[11], "install", *user.folder.glob("*.tgz"))

@@ -125,7 +125,7 @@ def test_a_linked_c_program_uses_the_new_library(user, history):
     install(user, history, NEW_VERSION, command)
     assert user.run("./a.out").strip() == NEW_VERSION
     (user.folder / "CMakeLists.txt").write_text(
-        "cmake_minimum_required(VERSION 3.16)\nproject(program C)\n"
+        "cmake_minimum_required(VERSION 4.4)\nproject(program C)\n"
         "find_package(copartition ${WANTED} CONFIG REQUIRED)\n"
     )
     user.run("cmake", "-B", "new", f"-DWANTED={NEW_VERSION}", f"-DCMAKE_PREFIX_PATH={prefix}")

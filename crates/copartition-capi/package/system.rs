@@ -12,8 +12,8 @@ pub(crate) struct System {
     /// The file that `-lcopartition` finds: a symbolic link to the shared library, or an import
     /// library on Windows.
     pub(crate) link_library: &'static str,
-    /// The linker flags that the static library needs, from `--print native-static-libs` of rustc
-    /// 1.95.
+    /// The linker flags that the static library needs, from rustc's
+    /// `--print native-static-libs`.
     ///
     /// On Linux the flags name no library, because users put them after `-Wl,-Bstatic`, and a
     /// statically linked part of glibc crashes a dynamically linked program. The compiler adds

@@ -24,6 +24,9 @@ mod convert;
 mod exports;
 mod raw;
 
+#[cfg(feature = "workspace-hack")]
+use workspace_hack as _;
+
 /// Kafka partitioners: the partition each client gives a key, bit for bit.
 #[pyo3::pymodule(gil_used = false)]
 mod _native {

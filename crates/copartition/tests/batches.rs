@@ -162,7 +162,7 @@ fn every_layout_gives_the_same_partitions() {
     // The same bytes as fixed-width keys, as 64-bit integers and as 32-bit integers.
     let longs: Vec<i64> = bytes.as_chunks().0.iter().copied().map(i64::from_be_bytes).collect();
     let fixed = Keys::fixed(&bytes, 8, bytes.len() / 8).unwrap();
-    let chunks: Vec<_> = bytes.chunks_exact(8).map(Some).collect();
+    let chunks: Vec<_> = bytes.as_chunks::<8>().0.iter().map(|key| Some(&key[..])).collect();
     let mut out = vec![0; chunks.len()];
     java.place_batch(&fixed, partition_count(12), &mut out).unwrap();
     let expected = place_one_by_one(java, &chunks, 12);
@@ -170,7 +170,7 @@ fn every_layout_gives_the_same_partitions() {
     java.place_batch(&Keys::longs(&longs), partition_count(12), &mut out).unwrap();
     assert_eq!(out, expected);
     let ints: Vec<i32> = bytes.as_chunks().0.iter().copied().map(i32::from_be_bytes).collect();
-    let chunks: Vec<_> = bytes.chunks_exact(4).map(Some).collect();
+    let chunks: Vec<_> = bytes.as_chunks::<4>().0.iter().map(|key| Some(&key[..])).collect();
     let mut out = vec![0; ints.len()];
     java.place_batch(&Keys::ints(&ints), partition_count(12), &mut out).unwrap();
     assert_eq!(out, place_one_by_one(java, &chunks, 12));

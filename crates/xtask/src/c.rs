@@ -104,7 +104,7 @@ fn build_place_program(workspace: &Workspace, prefix: &Path) -> Result {
     create_directory(&directory)?;
     run(workspace
         .command(tools::find_c_compiler()?)
-        .args(["-std=c99", "-O2", "-I"])
+        .args(["-std=c23", "-O2", "-I"])
         .arg(prefix.join("include"))
         .arg(workspace.path("tests/place/place.c"))
         .arg(prefix.join("lib/libcopartition.a"))
@@ -142,7 +142,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let mut passed = run_tests(&mut prefix_tests())?;
     if scope >= Scope::Full && tools::find_optional(tools::find_clang).is_some() {
         let mut cargo = prefix_tests();
-        cargo.env("CC", "clang").env("CXX", "clang++");
+        cargo.env("CC", "clang-22").env("CXX", "clang++-22");
         passed += run_tests(cargo.args([
             "compiler::",
             "ignored_results::",

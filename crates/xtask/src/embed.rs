@@ -5,7 +5,6 @@
 //! that module. Both files are committed, so that their users do not need Rust.
 
 use std::ffi::OsString;
-use std::path::Path;
 use std::process::Command;
 
 use crate::error::{Error, Result};
@@ -36,13 +35,10 @@ func WithMemory(memory []byte) Module {
 }
 ";
 
-/// Regenerates both files. `toolchain` is a directory with `cargo` and `rustc`, for a machine whose
-/// default toolchain lacks the WebAssembly target.
-pub fn regenerate(workspace: &Workspace, toolchain: Option<&Path>) -> Result {
-    let mut cargo = match toolchain {
-        Some(directory) => wasm::cargo_from_directory(workspace, directory)?,
-        None => wasm::cargo(workspace)?,
-    };
+/// Regenerates both files.
+pub fn regenerate(workspace: &Workspace) -> Result {
+    wasm::find_toolchain()?;
+    let mut cargo = workspace.cargo();
     let mut go = go::command(workspace)?;
 
     run_step(WASM_MODULE, || {

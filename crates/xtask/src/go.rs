@@ -97,8 +97,8 @@ pub fn download_module(workspace: &Workspace, module: &str, checksum: &str) -> R
 /// Runs the `go` suite, and returns how many tests passed: the tests with the newest clients,
 /// `go vet` and the race detector. `--full` adds staticcheck.
 ///
-/// `--all` adds two steps that compile clients again: the oldest Go with the oldest clients, and
-/// the race detector for kafka-go, which is the only client that calls its adapter concurrently.
+/// `--all` adds two steps that compile clients again: the tests with the oldest clients, and the
+/// race detector for kafka-go, which is the only client that calls its adapter concurrently.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let native_results = write_native_results(workspace)?;
     let go_in = |module: &str, arguments: &[&str]| -> Result<Command> {
@@ -124,10 +124,9 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     }
 
     if scope == Scope::All {
-        for module in ADAPTERS.iter().map(|adapter| adapter.directory).chain(["go"]) {
-            let mut go = oldest_go_command(workspace, module, "test")?;
-            go.env(NATIVE_RESULTS_VARIABLE, &native_results);
-            passed += run_go_tests(go.arg("."))?;
+        for adapter in ADAPTERS {
+            let mut go = go_in(adapter.directory, &["test"])?;
+            passed += run_go_tests(go.args(FAST_BUILD_OPTIONS).arg("."))?;
         }
         let mut go = go_in(EXAMPLES_MODULE, &RACE_TEST_ARGUMENTS)?;
         passed += run_go_tests(go.arg(import_path("go/copkafka")))?;
@@ -135,14 +134,15 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     Ok(passed)
 }
 
-/// Builds each example with the oldest Go and the oldest client, and returns the executables.
+/// Builds each example with the oldest client, and returns the executables.
 pub fn build_oldest_examples(workspace: &Workspace) -> Result<Vec<PathBuf>> {
     let mut executables = Vec::new();
     for Adapter { directory, example } in ADAPTERS {
         let executable = workspace.target_path("broker/oldest-go").join(example);
         // A single file, unlike a package, is built with the `go.mod` of the working directory.
         let source = workspace.path(EXAMPLES_MODULE).join(example).join("main.go");
-        let mut go = oldest_go_command(workspace, directory, "build")?;
+        let mut go = command(workspace)?;
+        go.current_dir(workspace.path(directory)).arg("build").args(FAST_BUILD_OPTIONS);
         run(go.arg("-o").arg(&executable).arg(source))?;
         executables.push(executable);
     }
@@ -203,14 +203,6 @@ fn run_staticcheck(workspace: &Workspace) -> Result {
         failures.record(run(staticcheck_in(module).arg("./...")));
     }
     failures.into_result()
-}
-
-/// Returns the command `go SUBCOMMAND` for the oldest supported Go, in a module's directory.
-fn oldest_go_command(workspace: &Workspace, module: &str, subcommand: &str) -> Result<Command> {
-    let mut go = command(workspace)?;
-    go.env("GOTOOLCHAIN", ToolVersions::load()?.go.oldest_toolchain);
-    go.current_dir(workspace.path(module)).arg(subcommand).args(FAST_BUILD_OPTIONS);
-    Ok(go)
 }
 
 /// Returns the import path of the package in a directory of the checkout.

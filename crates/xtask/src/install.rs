@@ -3,7 +3,6 @@
 use crate::clients::ClientList;
 use crate::error::Result;
 use crate::process::{run, run_tests};
-use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, CONSTRAINTS, Requirements};
 use crate::workspace::Workspace;
 use crate::{npm, tools, wasm};
@@ -22,8 +21,6 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
 /// commands from the README really compile the Rust code.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     npm::install_tools(workspace, "package-managers")?;
-    // The newest npm does not run on the oldest supported Node.js.
-    npm::install_node(workspace, &ToolVersions::load()?.node.newest)?;
     let kafka_python = ClientList::read(workspace)?.pip_requirement("kafka-python")?;
     let requirements = Requirements::tool_group("installers").with([kafka_python]);
     let interpreter = tools::find_oldest_python()?;
@@ -46,9 +43,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     }
     if !all {
         skipped_markers.push("slow");
-    } else if let Some(cargo) = tools::skip_if_missing(wasm::cargo(workspace))? {
-        pytest.env("COPARTITION_WASM_CARGO", cargo.get_program());
-    } else {
+    } else if tools::find_optional(wasm::find_toolchain).is_none() {
         skipped_markers.push("wasm");
     }
 

@@ -62,7 +62,7 @@ pub fn test_python(workspace: &Workspace) -> Result<usize> {
 pub fn test_node(workspace: &Workspace) -> Result<usize> {
     let project = stage_node(workspace)?;
     node::prepare_tests(workspace, &project)?;
-    let mut node = node::test_command(workspace, &tools::find_node()?, &project);
+    let mut node = node::test_command(workspace, &project)?;
     run_tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))
 }
 

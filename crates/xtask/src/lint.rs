@@ -93,7 +93,7 @@ fn javascript_commands(workspace: &Workspace, files: &[&str], fix: bool) -> Resu
     let oxlint_options: &[&str] = if fix { &["--fix"] } else { &[] };
     let oxfmt_options: &[&str] = if fix { &[] } else { &["--check"] };
     let type_roots = modules.join("@types").display().to_string();
-    let tsc_options = "--allowJs --noEmit --strict --module node20 --target es2023 --types node";
+    let tsc_options = "--allowJs --noEmit --strict --module node20 --target es2025 --types node";
     let tsc_options: Vec<&str> =
         tsc_options.split(' ').chain(["--typeRoots", &type_roots]).collect();
 

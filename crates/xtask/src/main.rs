@@ -66,6 +66,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
+use workspace_hack as _;
 
 use crate::scope::Scope;
 use crate::suites::Suite;
@@ -161,11 +162,7 @@ enum Task {
         check: bool,
     },
     /// Recompile the core that Java and Go embed. This needs Go and Rust's WebAssembly target.
-    Embed {
-        /// A directory with a cargo and rustc that have the target, if the default ones do not.
-        #[arg(long, value_name = "FOLDER")]
-        toolchain: Option<PathBuf>,
-    },
+    Embed,
     /// Build the web site in `target/site`: the interactive page and the docs.
     Site,
     /// Take the README's screenshots of an HTML report, with Chromium.
@@ -217,7 +214,7 @@ fn main() -> ExitCode {
         Task::Fuzz { target, seconds } => fuzz::run(&workspace, &target, seconds),
         Task::Sanitize { part } => sanitize::run(&workspace, &part),
         Task::Generate { check } => generate::run(&workspace, check),
-        Task::Embed { toolchain } => embed::regenerate(&workspace, toolchain.as_deref()),
+        Task::Embed => embed::regenerate(&workspace),
         Task::Site => site::build(&workspace),
         Task::Picture => picture::take_screenshots(&workspace),
         Task::Oracle { client, all, write } => oracle::run(&workspace, &client, all, write),

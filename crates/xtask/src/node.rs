@@ -15,7 +15,6 @@ use crate::files::{copy, create_directory, read, remove_directory, write};
 use crate::platforms::Platform;
 use crate::process::{capture_stdout, join_search_path, run, run_tests};
 use crate::scope::Scope;
-use crate::tool_versions::ToolVersions;
 use crate::workspace::Workspace;
 use crate::{binding_types, cli, notices, npm, tools, wasm};
 
@@ -60,36 +59,23 @@ fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> R
     let mut npm = workspace.command("npm");
     npm.current_dir(project);
     npm.args(["install", "--offline", "--loglevel=error", "--no-audit", "--no-fund"]);
-    // The npm of Node.js 20.0 and 20.1 cannot detect the libc, and so rejects the native module.
-    if capture_stdout(workspace.command("npm").arg("--version"))?.starts_with("9.6.") {
-        npm.arg("--force");
-    }
     run(npm.args(list_files(tarballs)?.iter().map(|file| tarballs.join(file))))
 }
 
 /// Tests the staged package, and returns how many tests passed. A quick run skips the type checker.
 ///
-/// `--full` adds the newest Node.js, bundlers, the development build and the clients that use
-/// librdkafka. `--all` adds the other releases of Node.js, the stress test and Next.js.
+/// `--full` adds bundlers, the development build and the clients that use librdkafka. `--all` adds
+/// the stress test and Next.js.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
-    // One test skips itself without this flag. The call only adds that to our report.
-    tools::find_optional(tools::find_node_with_addon_permission);
-    let mut passed = 0;
-    for node in install_runtimes(workspace, scope)? {
-        passed += run_tests(test_command(workspace, &node, &project).args(&files))?;
-        if scope == Scope::All {
-            let mut stress = workspace.command(&node);
-            run(stress.current_dir(&project).args(["--expose-gc", "test/stress.mjs"]))?;
-        }
-    }
+    let mut passed = run_tests(test_command(workspace, &project)?.args(&files))?;
 
     if scope > Scope::Quick {
         check_sample_types(workspace, &project)?;
     }
     if scope >= Scope::Full {
-        let mut bundlers = test_command(workspace, &tools::find_node()?, &project);
+        let mut bundlers = test_command(workspace, &project)?;
         bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
         passed += run_tests(bundlers.arg("test/bundlers.mjs"))?;
         passed += test_development_build(workspace)?;
@@ -97,36 +83,23 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         binding_types::generate(workspace, native_module_options(workspace), true)?;
     }
     if scope == Scope::All {
-        let mut next = test_command(workspace, &tools::find_node()?, &project);
+        let mut stress = workspace.command(tools::find_node()?);
+        run(stress.current_dir(&project).args(["--expose-gc", "test/stress.mjs"]))?;
+        let mut next = test_command(workspace, &project)?;
         next.env("TOOLS", npm::install_tools(workspace, "next")?);
         passed += run_tests(next.arg("test/next.mjs"))?;
     }
     Ok(passed)
 }
 
-/// Installs the additional Node.js releases of a scope, and returns all executables to test on.
-fn install_runtimes(workspace: &Workspace, scope: Scope) -> Result<Vec<PathBuf>> {
-    let releases = ToolVersions::load()?.node;
-    let mut executables = vec![tools::find_node()?];
-    if scope == Scope::All {
-        for release in &releases.older {
-            executables.push(npm::install_node(workspace, release)?);
-        }
-    }
-    if scope >= Scope::Full {
-        executables.push(npm::install_node(workspace, &releases.newest)?);
-    }
-    Ok(executables)
-}
-
 /// Returns the command `node --test` for a project that has the package and its tests.
-pub fn test_command(workspace: &Workspace, node: &Path, project: &Path) -> Command {
-    let mut command = workspace.command(node);
+pub fn test_command(workspace: &Workspace, project: &Path) -> Result<Command> {
+    let mut command = workspace.command(tools::find_node()?);
     command.current_dir(project).env("COPARTITION_CHECKOUT", workspace.path(""));
     // Some tests count warnings. npm keeps NODE_OPTIONS, which may select its certificates.
     command.env_remove("NODE_OPTIONS").env_remove("NODE_NO_WARNINGS");
     command.args(["--test", "--test-reporter=spec"]);
-    command
+    Ok(command)
 }
 
 /// Runs `npm run build` in `node/`, and then the tests that depend on the package's location.
@@ -137,7 +110,7 @@ fn test_development_build(workspace: &Workspace) -> Result<usize> {
         npm.current_dir(&package).env("CARGO_TARGET_DIR", workspace.target_path(""));
         run(npm.args(["run", script]))?;
     }
-    run_tests(test_command(workspace, &tools::find_node()?, &package).arg("test/package.test.mjs"))
+    run_tests(test_command(workspace, &package)?.arg("test/package.test.mjs"))
 }
 
 /// Type-checks the TypeScript samples against the staged package's declarations.
@@ -165,7 +138,7 @@ fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usiz
 
     let node_path =
         join_search_path(packages.iter().map(|package| package.project.join("node_modules")))?;
-    let mut node = test_command(workspace, &tools::find_node()?, project);
+    let mut node = test_command(workspace, project)?;
     node.env("NODE_PATH", node_path).env("PYTHON", tools::find_oldest_python()?);
     run_tests(node.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
 }
@@ -175,7 +148,7 @@ fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usiz
 pub fn test_wasm(workspace: &Workspace, project: &Path) -> Result<usize> {
     let mut files = prepare_tests(workspace, project)?;
     files.retain(|file| file != "test/package.test.mjs");
-    let mut node = test_command(workspace, &tools::find_node()?, project);
+    let mut node = test_command(workspace, project)?;
     run_tests(node.env("NODE_NO_WARNINGS", "1").args(files))
 }
 
@@ -305,7 +278,7 @@ pub fn pack_cli_launcher(workspace: &Workspace, platforms: &[&str], destination:
         "license": env!("CARGO_PKG_LICENSE"),
         "bin": { "copartition": "copartition.cjs" },
         "optionalDependencies": platform_packages,
-        "engines": { "node": ">=20" },
+        "engines": { "node": ">=26" },
     });
 
     let package = workspace.target_path("tools/npm-command");

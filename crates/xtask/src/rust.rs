@@ -207,7 +207,7 @@ pub fn lint_commands(workspace: &Workspace, fix: bool, all: bool) -> Result<Vec<
     }
     if all && tools::find_optional(wasm::find_toolchain).is_some() {
         for build in WASM_BUILDS {
-            let mut cargo = wasm::cargo(workspace)?;
+            let mut cargo = workspace.cargo();
             cargo.arg("clippy").args(build.split(' '));
             cargo.args(["--target", WASM_TARGET, "--", "-D", "warnings"]);
             commands.push(cargo);

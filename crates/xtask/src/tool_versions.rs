@@ -12,9 +12,7 @@ use crate::error::{Error, Result};
 #[serde(rename_all = "kebab-case")]
 pub struct ToolVersions {
     pub cargo_bundle_licenses: String,
-    pub conda_rust: String,
     pub python: PythonPackages,
-    pub node: NodeReleases,
     pub go: GoModules,
     pub maven: MavenArtifacts,
 }
@@ -26,18 +24,10 @@ pub struct PythonPackages {
     pub oldest_clients: Vec<String>,
 }
 
-/// The Node.js releases that are tested in addition to the one on `PATH`.
-#[derive(Deserialize)]
-pub struct NodeReleases {
-    pub newest: String,
-    pub older: Vec<String>,
-}
-
-/// The toolchain and the modules (`path@version`) that `go` downloads.
+/// The modules (`path@version`) that `go` downloads.
 #[derive(Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub struct GoModules {
-    pub oldest_toolchain: String,
     pub staticcheck: String,
     pub wasm2go: String,
     pub librdkafka: String,

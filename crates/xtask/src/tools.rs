@@ -29,7 +29,7 @@ pub fn is_ci() -> bool {
     std::env::var("CI").is_ok_and(|value| value == "true")
 }
 
-/// Finds a CPython of the given version, such as `3.12`, that can create virtual environments.
+/// Finds a CPython of the given version, such as `3.14`, that can create virtual environments.
 ///
 /// The search order is `/usr/bin`, `PATH`, pyenv. The system's Python comes first because it is
 /// built with more optimization, and runs up to twice as fast. On Debian it only qualifies if the
@@ -41,7 +41,7 @@ pub fn find_python(version: &str) -> Option<PathBuf> {
     candidates.into_iter().find(|python| runs_successfully(python, &["-c", CHECK_INSTALLER_SCRIPT]))
 }
 
-/// Returns pyenv's interpreters of a version such as `3.12`, sorted by path.
+/// Returns pyenv's interpreters of a version such as `3.14`, sorted by path.
 fn list_pyenv_pythons(version: &str) -> Vec<PathBuf> {
     let root = match (std::env::var_os("PYENV_ROOT"), std::env::var_os("HOME")) {
         (Some(root), _) => PathBuf::from(root),
@@ -66,15 +66,15 @@ pub fn require_prerequisites() -> Result {
     require_all(&[find_oldest_python, find_node, find_c_compiler])
 }
 
-/// Finds the oldest installed CPython that is at least version 3.11.
+/// Finds the oldest installed CPython that is at least version 3.14.
 pub fn find_oldest_python() -> Result<PathBuf> {
     static PYTHON: OnceLock<Option<PathBuf>> = OnceLock::new();
     let python = PYTHON.get_or_init(|| {
-        (11..=30).find_map(|minor| find_python(&format!("3.{minor}"))).or_else(find_python_on_path)
+        (14..=30).find_map(|minor| find_python(&format!("3.{minor}"))).or_else(find_python_on_path)
     });
-    python.clone().ok_or_else(|| {
-        Error::missing_tool("CPython 3.11 or later with venv and ensurepip (Debian: python3-venv)")
-    })
+    python
+        .clone()
+        .ok_or_else(|| Error::missing_tool("CPython 3.14 or later with venv and ensurepip"))
 }
 
 /// Finds a CPython of the version that `python3` starts, or else [`find_oldest_python`]'s.
@@ -86,14 +86,14 @@ pub fn find_default_python() -> Result<PathBuf> {
     }
 }
 
-/// Finds a CPython of the version that `python3` or `python` starts, if that is 3.11 or later.
+/// Finds a CPython of the version that `python3` or `python` starts, if that is 3.14 or later.
 fn find_python_on_path() -> Option<PathBuf> {
     let print_minor_version = "import ensurepip, sys, venv; print(sys.version_info[1])";
     // Windows has only `python`, and no executable with the version in its name.
     for name in ["python3", "python"] {
         if let Ok(output) = capture_stdout(Command::new(name).args(["-c", print_minor_version]))
             && let Ok(minor) = output.trim().parse::<u32>()
-            && minor >= 11
+            && minor >= 14
         {
             return Some(find_python(&format!("3.{minor}")).unwrap_or_else(|| name.into()));
         }
@@ -101,39 +101,33 @@ fn find_python_on_path() -> Option<PathBuf> {
     None
 }
 
-/// Finds Node.js 20 or later, and checks that npm is installed.
+/// Finds Node.js 26 or later, and checks that npm is installed.
 pub fn find_node() -> Result<PathBuf> {
     let node = PathBuf::from("node");
     let version = capture_stdout(Command::new(&node).arg("--version")).unwrap_or_default();
     if let Some(major) = version.trim_start_matches('v').split('.').next()
-        && major.parse::<u32>().is_ok_and(|major| major >= 20)
+        && major.parse::<u32>().is_ok_and(|major| major >= 26)
         && runs_successfully(Path::new("npm"), &["--version"])
     {
         return Ok(node);
     }
-    Err(Error::missing_tool("Node.js >= 20 with npm"))
+    Err(Error::missing_tool("Node.js >= 26 with npm"))
 }
 
-/// Finds a Node.js whose permission model can allow native modules.
-pub fn find_node_with_addon_permission() -> Result<PathBuf> {
-    let script = "assert(process.allowedNodeEnvironmentFlags.has('--allow-addons'))";
-    probe_program("node", &["-e", script], "Node.js >= 20.12 (for its permission model)")
-}
-
-/// Finds Java 17 or later, and checks that its compiler and Maven are installed.
+/// Finds Java 25 or later, and checks that its compiler and Maven are installed.
 pub fn find_java() -> Result<PathBuf> {
     let java = PathBuf::from("java");
-    // Java 8 has no `--version`; later versions print `openjdk 17.0.15 2025-04-15`.
+    // The output is like `openjdk 25.0.3 2026-04-21`.
     let output = capture_stdout(Command::new(&java).arg("--version")).unwrap_or_default();
     if let Some(version) = output.split_whitespace().nth(1)
         && let Some(major) = version.split(['.', '-', '+']).next()
-        && major.parse::<u32>().is_ok_and(|major| major >= 17)
+        && major.parse::<u32>().is_ok_and(|major| major >= 25)
         && runs_successfully(&java, &["--describe-module", "jdk.compiler"])
         && runs_successfully(Path::new("mvn"), &["--version"])
     {
         return Ok(java);
     }
-    Err(Error::missing_tool("a JDK >= 17 with Maven"))
+    Err(Error::missing_tool("a JDK >= 25 with Maven"))
 }
 
 /// Finds the C compiler: `$CC`, or else `cc`.
@@ -153,18 +147,18 @@ pub fn find_kcat() -> Result<PathBuf> {
     probe_program("kcat", &["-V"], "kcat")
 }
 
-/// Finds Go 1.22 or later, which `go/go.mod` requires.
+/// Finds Go 1.27 or later, which `go/go.mod` requires.
 pub fn find_go() -> Result<PathBuf> {
     let go = PathBuf::from("go");
-    // The output is like `go version go1.22.0 linux/amd64`.
+    // The output is like `go version go1.27.0 linux/amd64`.
     let output = capture_stdout(Command::new(&go).arg("version")).unwrap_or_default();
     if let Some((_, version)) = output.split_once("go1.")
         && let Some(minor) = version.split(|c: char| !c.is_ascii_digit()).next()
-        && minor.parse::<u32>().is_ok_and(|minor| minor >= 22)
+        && minor.parse::<u32>().is_ok_and(|minor| minor >= 27)
     {
         return Ok(go);
     }
-    Err(Error::missing_tool("Go >= 1.22"))
+    Err(Error::missing_tool("Go >= 1.27"))
 }
 
 /// Defines a [`Finder`] that calls [`find_program`] for each `function: "program", "description";`.
@@ -181,8 +175,8 @@ macro_rules! define_finders {
 
 define_finders! {
     find_chromium: "chromium", "Chromium (Debian: chromium)";
-    find_clang: "clang", "clang (Debian: clang)";
-    find_cmake: "cmake", "CMake (Debian: cmake)";
+    find_clang: "clang-22", "clang 22 (Debian: clang-22)";
+    find_cmake: "cmake", "CMake";
     find_fish: "fish", "fish (Debian: fish)";
     find_git: "git", "git (Debian: git)";
     find_groff: "groff", "groff (Debian: groff)";

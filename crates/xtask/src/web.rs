@@ -3,7 +3,6 @@
 
 use crate::error::Result;
 use crate::process::run_tests;
-use crate::tool_versions::ToolVersions;
 use crate::workspace::Workspace;
 use crate::{node, npm, parity, site, tools};
 
@@ -13,16 +12,9 @@ pub fn test(workspace: &Workspace) -> Result<usize> {
     site::build(workspace)?;
     let project = node::stage_wasm(workspace)?;
 
-    let newest_node = npm::install_node(workspace, &ToolVersions::load()?.node.newest)?;
-    let runtimes = [
-        ("Node.js (with WebAssembly)", tools::find_node()?),
-        ("Node.js (the newest, with WebAssembly)", newest_node),
-    ];
-    let builds = runtimes.map(|(name, executable)| {
-        let mut command = workspace.command(executable);
-        command.current_dir(&project);
-        (name, command)
-    });
+    let mut fallback = workspace.command(tools::find_node()?);
+    fallback.current_dir(&project);
+    let builds = [("Node.js (with WebAssembly)", fallback)];
     let mut passed = parity::test_builds(workspace, "web", builds)?;
 
     passed += run_tests(

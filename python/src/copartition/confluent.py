@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Generic, overload
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
 from copartition._confluent_version import REQUIREMENT as _REQUIREMENT
 from copartition._confluent_version import require_base_classes
@@ -33,6 +33,9 @@ from copartition._librdkafka import Partitioning
 from copartition._native import DropIn
 from copartition._topics import create_per_topic
 
+_K = TypeVar("_K", default=Any)
+_V = TypeVar("_V", default=Any)
+
 if TYPE_CHECKING:
     from asyncio import Future
     from collections.abc import Generator
@@ -41,17 +44,11 @@ if TYPE_CHECKING:
     from confluent_kafka import Producer as _BaseProducer
     from confluent_kafka.aio import AIOProducer as _BaseAIOProducer
     from confluent_kafka.aio import AsyncSerializingProducer as _BaseAsyncSerializingProducer
-    from typing_extensions import TypeVar
 
     from copartition._native import _Unassigned as Unassigned
 
-    _K = TypeVar("_K", default=Any)
-    _V = TypeVar("_V", default=Any)
     _BaseSerializingProducer = confluent_kafka.SerializingProducer
 else:
-    from typing import TypeVar
-
-    _K, _V = TypeVar("_K"), TypeVar("_V")
 
     def _resolve_base_class(original: type) -> type:
         """Returns the class that `confluent_kafka` currently exports in place of `original`.

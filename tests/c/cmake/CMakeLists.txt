@@ -1,7 +1,7 @@
 # A test project that uses copartition the way a user would. It gets the library with
 # add_subdirectory, FetchContent or find_package, and links both the shared and the static library.
 
-cmake_minimum_required(VERSION 3.16)
+cmake_minimum_required(VERSION 4.4)
 project(place_key C)
 
 if(CHECKOUT)

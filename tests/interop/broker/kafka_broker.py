@@ -7,7 +7,7 @@ or around any command, which finds it in KAFKA_BOOTSTRAP_SERVERS:
 
     python kafka_broker.py --run COMMAND [ARGUMENT...]
 
-Needs Java >= 17 and Maven, and only Python's own library. The jars are downloaded once (by
+Needs Java >= 25 and Maven, and only Python's own library. The jars are downloaded once (by
 `--download` ahead of time), in the versions that pom.xml names, and all files lie under target/.
 """
 

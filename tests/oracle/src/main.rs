@@ -31,6 +31,8 @@ mod vectors;
 
 use std::process::ExitCode;
 
+use workspace_hack as _;
+
 use crate::programs::Programs;
 
 type Result<T = ()> = std::result::Result<T, String>;

@@ -79,7 +79,7 @@ fn with_murmur2(mut key: Vec<u8>, hash: u32) -> Vec<u8> {
     let blocks = key.len() / 4 * 4;
     let length = u32::try_from(key.len() + 4).unwrap_or(0);
     let mut before = 0x9747_b28c ^ length;
-    for block in key[..blocks].chunks_exact(4) {
+    for block in key[..blocks].as_chunks::<4>().0 {
         before = before.wrapping_mul(M) ^ murmur2_block(little_endian(block));
     }
 

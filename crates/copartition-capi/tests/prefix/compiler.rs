@@ -12,7 +12,7 @@ pub(crate) const PROGRAMS: [&str; 4] = ["test_abi", "test_header", "test_memory"
 #[test]
 #[ignore = "needs the staged C library"]
 fn the_header_is_valid_in_every_standard_of_c() {
-    for standard in ["-std=c99", "-std=c11", "-std=c17"] {
+    for standard in ["-std=c99", "-std=c11", "-std=c17", "-std=c23"] {
         let directory = scratch_directory(standard);
         run(&mut Command::new(compile(
             "c/test_header.c",
@@ -26,7 +26,7 @@ fn the_header_is_valid_in_every_standard_of_c() {
 #[test]
 #[ignore = "needs the staged C library and a C++ compiler"]
 fn the_header_is_valid_cpp() {
-    let (directory, options) = (scratch_directory("-std=c++17"), ["-std=c++17", "-x", "c++"]);
+    let (directory, options) = (scratch_directory("-std=c++23"), ["-std=c++23", "-x", "c++"]);
     run(&mut Command::new(compile("c/test_header.c", Linkage::Static, &options, &directory)));
 }
 
@@ -49,7 +49,7 @@ fn programs_pass_with_static_and_shared_linkage() {
         let source = format!("c/{program}.c");
         for linkage in Linkage::BOTH {
             let directory = scratch_directory(program);
-            run(&mut Command::new(compile(&source, linkage, &["-std=c99", "-O1"], &directory)));
+            run(&mut Command::new(compile(&source, linkage, &["-std=c23", "-O1"], &directory)));
         }
     }
 }
@@ -57,7 +57,7 @@ fn programs_pass_with_static_and_shared_linkage() {
 #[test]
 #[ignore = "needs the staged C library and sanitizers"]
 fn programs_pass_with_sanitizers() {
-    let options = [&["-std=c99"][..], &SANITIZERS].concat();
+    let options = [&["-std=c23"][..], &SANITIZERS].concat();
     for program in PROGRAMS {
         let source = format!("c/{program}.c");
         let directory = scratch_directory(&format!("{program}-sanitized"));
@@ -79,14 +79,14 @@ fn the_place_program_prints_one_result_per_input_line() {
     ];
     let input = directory.join("lines.tsv");
     std::fs::write(&input, cases.map(|(line, _)| line).concat()).unwrap();
-    let program = compile("place/place.c", Linkage::Static, &["-std=c99"], &directory);
+    let program = compile("place/place.c", Linkage::Static, &["-std=c23"], &directory);
     let output = run(Command::new(program).stdin(File::open(&input).unwrap()));
     assert_eq!(output, cases.map(|(_, expected)| expected).concat());
 }
 
 /// Runs the test program for the C++ header with both kinds of linkage.
 fn run_cpp_program(name: &str, extra_options: &[&str]) {
-    let options = [&["-std=c++17", "-x", "c++"], extra_options].concat();
+    let options = [&["-std=c++23", "-x", "c++"], extra_options].concat();
     let directory = scratch_directory(name);
     for linkage in Linkage::BOTH {
         run(&mut Command::new(compile("c/test_cpp.cpp", linkage, &options, &directory)));

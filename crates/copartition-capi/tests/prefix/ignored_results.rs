@@ -3,8 +3,8 @@
 
 use crate::{compiler_command, installed_path, run, scratch_directory};
 
-const C: &[&str] = &["-std=c99"];
-const CPP: &[&str] = &["-std=c++17", "-x", "c++"];
+const C: &[&str] = &["-std=c23"];
+const CPP: &[&str] = &["-std=c++23", "-x", "c++"];
 
 /// Calls of the functions in `copartition.h`. They are compiled, but never run.
 const LIBRARY_CALLS: &[&str] = &[

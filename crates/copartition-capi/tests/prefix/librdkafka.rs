@@ -58,7 +58,7 @@ fn cpp_sanitizers_find_no_error_in_cpp_with_librdkafka() {
 
 /// Runs the test program for librdkafka's C++ classes.
 fn run_cpp_program(name: &str, extra_options: &[&str]) {
-    let mut options = [&["-std=c++17"], extra_options].concat();
+    let mut options = [&["-std=c++23"], extra_options].concat();
     if cfg!(target_os = "linux") {
         options.push("-Wl,--no-as-needed");
     }
@@ -97,7 +97,7 @@ fn run_under_valgrind(name: &str, librdkafka_flags: &[String]) {
 
 fn compile_test_program(name: &str, linkage: Linkage, extra_options: &[String]) -> PathBuf {
     // librdkafka's own macros use this extension, of which clang warns.
-    let mut options = vec!["-std=c99", "-O1", "-Wno-gnu-statement-expression"];
+    let mut options = vec!["-std=c23", "-O1", "-Wno-gnu-statement-expression"];
     if cfg!(target_os = "linux") {
         // GNU's linker may drop a library that is named before the program that needs it.
         options.push("-Wl,--no-as-needed");

@@ -16,7 +16,7 @@ fn programs_read_and_write_only_their_own_memory() {
             check_memory(&compile(
                 &format!("c/{program}.c"),
                 linkage,
-                &["-std=c99", "-O1"],
+                &["-std=c23", "-O1"],
                 &directory,
             ));
         }
@@ -28,7 +28,7 @@ fn programs_read_and_write_only_their_own_memory() {
 fn the_library_allocates_nothing() {
     let directory = scratch_directory("test_allocations");
     for linkage in Linkage::BOTH {
-        let program = compile("c/test_allocations.c", linkage, &["-std=gnu99"], &directory);
+        let program = compile("c/test_allocations.c", linkage, &["-std=gnu23"], &directory);
         let log = directory.join("valgrind.log");
         let log_file = format!("--log-file={}", log.display());
         run(valgrind().arg(log_file).arg(program));

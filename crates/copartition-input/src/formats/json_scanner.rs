@@ -161,7 +161,7 @@ impl<'a> JsonScanner<'a> {
     #[expect(clippy::indexing_slicing, reason = "the closing quote was found at `end`")]
     fn scan_string(&mut self) -> Result<Cell<'a>, ScanError> {
         let start = self.position + 1;
-        let end = byte_search::find_byte(self.text, start, [b'"', b'\\'], b' ');
+        let end = byte_search::find_byte(self.text, start, *br#""\"#, b' ');
         if self.text.get(end) != Some(&b'"') {
             return self.scan_escaped_string(start, end);
         }
@@ -188,7 +188,7 @@ impl<'a> JsonScanner<'a> {
                 }
                 _ => return Err(ScanError::Expected(&"a closing quote")),
             }
-            let next = byte_search::find_byte(self.text, position, [b'"', b'\\'], b' ');
+            let next = byte_search::find_byte(self.text, position, *br#""\"#, b' ');
             decoded_length += next - position;
             position = next;
         }

@@ -155,7 +155,7 @@ impl RowSplitter {
     ) -> Result<Option<usize>, Error> {
         (self.has_quotes, self.is_in_quotes) = (true, true);
         loop {
-            position = byte_search::find_byte(text, position + 1, [b'"'], 0);
+            position = byte_search::find_byte(text, position + 1, *b"\"", 0);
             match (text.get(position), text.get(position + 1)) {
                 (None, _) if is_end => {
                     return Err("a quoted field has no closing quote".into());

@@ -21,8 +21,6 @@ use std::{mem, ptr, slice};
 
 use copartition::assign::{STICKY_LINGER_MS, UnassignedTopic, UnassignedTopics};
 use copartition::{Unassigned, librdkafka};
-use pyo3::exceptions::PyRuntimeError;
-use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
@@ -72,39 +70,16 @@ impl LibrdkafkaPlugin {
     ///
     /// The function gets the return addresses on the native stack, and returns `None` if it fails.
     /// A thread-local variable would not do, because asyncio tasks create producers concurrently.
-    ///
-    /// Raises `RuntimeError` if the plugin could not call that function on this thread.
     #[classmethod]
     fn factory<'py>(class: &Bound<'py, PyType>) -> PyResult<Bound<'py, PyAny>> {
         static FACTORY: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
         let py = class.py();
-        check_can_reattach(py)?;
         let variable = FACTORY.get_or_try_init(py, || {
             let module = py.import("contextvars")?;
             module.call_method1("ContextVar", ("copartition_plugin_factory",)).map(Bound::unbind)
         })?;
         Ok(variable.bind(py).clone())
     }
-}
-
-/// Checks that [`conf_init`] can attach to Python on this thread.
-///
-/// The client holds the GIL while it loads the plugin. `PyGILState_Ensure` notices that only if the
-/// running thread state is the one that it knows for the thread. In a subinterpreter of CPython
-/// 3.11, it may know that of the main interpreter instead, and would wait for the GIL forever.
-fn check_can_reattach(_py: Python<'_>) -> PyResult<()> {
-    // SAFETY: `PyThreadState_Get` needs an attached thread, which the token proves. The other
-    // function has no requirement, and the pointers are only compared.
-    let is_known =
-        unsafe { ptr::eq(ffi::PyThreadState_Get(), ffi::PyGILState_GetThisThreadState()) };
-    if is_known {
-        return Ok(());
-    }
-    Err(PyRuntimeError::new_err(
-        "this producer needs copartition's plugin for librdkafka, which cannot be loaded in this \
-         subinterpreter: create the producer in the main interpreter. With mod_wsgi, set \
-         WSGIApplicationGroup %{GLOBAL}",
-    ))
 }
 
 impl Drop for LibrdkafkaPlugin {

@@ -218,7 +218,7 @@ fn build_node_drop_in(
     copy(&workspace.path("examples/node").join(&example), &project.join(&example))?;
 
     let command_for = |script: &str| -> Result<Command> {
-        let mut command = workspace.command(client.node_executable(workspace)?);
+        let mut command = workspace.command(tools::find_node()?);
         command.arg(script).current_dir(&project);
         Ok(command)
     };

@@ -15,7 +15,7 @@ use crate::workspace::Workspace;
 const REQUIREMENTS: [(tools::Finder, &str); 12] = [
     (find_linux_binutils, "linux"),
     (find_cmake, "cmake"),
-    (find_cpp_17, "cpp"),
+    (find_cpp_23, "cpp"),
     (find_librdkafka, "librdkafka"),
     (tools::find_make, "makefile"),
     (tools::find_pkg_config, "pkg_config"),
@@ -55,10 +55,10 @@ fn find_cmake() -> Result<PathBuf> {
     let cmake = tools::find_cmake()?;
     let project = workspace.target_path("tools/probes/cmake");
     remove_directory(&project)?;
-    write(&project.join("CMakeLists.txt"), "cmake_minimum_required(VERSION 3.16)\nproject(p C)\n")?;
+    write(&project.join("CMakeLists.txt"), "cmake_minimum_required(VERSION 4.4)\nproject(p C)\n")?;
     match run(workspace.command(&cmake).current_dir(&project).arg(".")) {
         Ok(()) => Ok(cmake),
-        Err(_) => Err(Error::missing_tool("CMake >= 3.16 with make (Debian: cmake, make)")),
+        Err(_) => Err(Error::missing_tool("CMake >= 4.4 with make")),
     }
 }
 
@@ -74,8 +74,8 @@ fn find_plain_checkout() -> Result<PathBuf> {
     Ok(checkout)
 }
 
-fn find_cpp_17() -> Result<PathBuf> {
-    let description = "a compiler for C++17 (Debian: g++)";
+fn find_cpp_23() -> Result<PathBuf> {
+    let description = "a compiler for C++23";
     probe_cpp("#include <string_view>", &[], description)
 }
 
@@ -119,7 +119,7 @@ fn probe_c(includes: &str, options: &[&str], description: &str) -> Result<PathBu
 }
 
 fn probe_cpp(includes: &str, options: &[&str], description: &str) -> Result<PathBuf> {
-    let options = [&["-std=c++17"], options].concat();
+    let options = [&["-std=c++23"], options].concat();
     probe(&tools::find_cpp_compiler()?, "main.cpp", includes, &options, description)
 }
 

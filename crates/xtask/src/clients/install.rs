@@ -30,7 +30,7 @@ impl ClientList {
                 Ok(command)
             }
             Language::Node => {
-                let mut command = workspace.command(client.node_executable(workspace)?);
+                let mut command = workspace.command(tools::find_node()?);
                 command.arg(path).current_dir(client.install_npm_package(workspace)?);
                 command.env("PYTHON", tools::find_oldest_python()?);
                 Ok(command)
@@ -66,15 +66,6 @@ impl Client {
             return self.install_node_addon(workspace, &specifier);
         }
         npm::install_package(workspace, &self.install_directory(), &specifier)
-    }
-
-    /// Returns the Node.js for the client, and installs it first if the client needs its own.
-    pub fn node_executable(&self, workspace: &Workspace) -> Result<PathBuf> {
-        if self.runtime.is_empty() {
-            tools::find_node()
-        } else {
-            npm::install_node(workspace, &self.runtime)
-        }
     }
 
     /// Builds a Rust program, and returns the command that starts it.

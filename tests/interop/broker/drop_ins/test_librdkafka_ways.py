@@ -15,7 +15,7 @@ from kafka_broker import TARGET
 N = 12
 KEYS = [b"", "café".encode(), *(b"order-%d" % number for number in range(58))]
 SOURCES = Path(__file__).parents[2] / "clients/c"
-COMPILERS = {"ways.c": ["cc", "-std=c99"], "ways.cpp": ["c++", "-std=c++17"]}
+COMPILERS = {"ways.c": ["cc", "-std=c23"], "ways.cpp": ["c++", "-std=c++23"]}
 each_way = pytest.mark.parametrize("way", ["name", "handle", "copied", "own"])
 
 

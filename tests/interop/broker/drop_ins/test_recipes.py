@@ -83,7 +83,7 @@ def test_a_cpp_recipe_matches_kafka_python(client, new_topic, tmp_path):
     marker = "// COMPUTE" if client == "modern-cpp-kafka" else "// CONFIGURE"
     source, program, prefix = tmp_path / "main.cpp", tmp_path / "main", TARGET / "stage/c"
     source.write_text(imports + CPP_PROGRAM.replace(marker, code))
-    command = ["c++", "-std=c++17", source, "-o", program]
+    command = ["c++", "-std=c++23", source, "-o", program]
     command += [f"-I{prefix}/include", f"-L{prefix}/lib", f"-Wl,-rpath,{prefix}/lib"]
     subprocess.run([*command, "-lcopartition", "-lrdkafka++", "-lrdkafka"], check=True)
 

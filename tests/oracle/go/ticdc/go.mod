@@ -1,6 +1,6 @@
 module oracle
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/pingcap/tiflow v0.0.0-20220328100242-cc3de9e9e050

@@ -15,7 +15,6 @@
 //! they must be inside the buffer, which is what most of the safety comments are about.
 
 #![expect(clippy::indexing_slicing, reason = "lane and vector indexes have constant bounds")]
-#![expect(clippy::needless_range_loop, reason = "one index is used for several arrays")]
 
 use core::arch::asm;
 use core::arch::x86_64::{_MM_HINT_T0, _mm_loadu_si128, _mm_prefetch};
