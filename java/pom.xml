@@ -14,7 +14,7 @@
   </licenses>
 
   <properties>
-    <endive.version>1.3.1</endive.version>
+    <endive.version>1.0.0</endive.version>
     <kafka.version>4.4.0</kafka.version>
     <kafka3.version>3.9.2</kafka3.version>
     <output>${project.basedir}/target</output>

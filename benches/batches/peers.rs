@@ -2,7 +2,6 @@
 //! which only accesses the memory.
 
 #![expect(clippy::indexing_slicing, reason = "the bounds checks are a part of what is timed")]
-#![expect(clippy::needless_range_loop, reason = "the usual port from Java")]
 
 use std::hint::black_box;
 

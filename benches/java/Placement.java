@@ -145,14 +145,10 @@ public class Placement {
                 }
             }
         }
-        times.forEach(
-                (cell, samples) ->
-                        System.out.printf(
-                                "%s\t%d\t%s\t%s%n",
-                                cell.keys(),
-                                cell.threads(),
-                                cell.call(),
-                                String.join(",", samples)));
+        times.forEach((cell, samples) ->
+                System.out.printf(
+                        "%s\t%d\t%s\t%s%n",
+                        cell.keys(), cell.threads(), cell.call(), String.join(",", samples)));
     }
 
     /**

@@ -14,7 +14,7 @@ const topic = 'orders'
 test('it runs in both major versions of the client', () => {
   assert.deepEqual(
     RELEASES.map(([version]) => version),
-    ['1.35.0', '2.15.0'],
+    ['1.35.0', '2.20.0'],
   )
 })
 

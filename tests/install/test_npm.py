@@ -1,6 +1,5 @@
 """npm installs the package without Python, and asks its registry for nothing."""
 
-import os
 import re
 import shlex
 

@@ -161,10 +161,10 @@ fn collect_texts(workspace: &Workspace) -> Result<TextsByCrate> {
     run(workspace.cargo().args(install).arg(&root))?;
 
     let mut tool = workspace.command(root.join("bin").join(LICENSE_TOOL));
-    tool.args(["--format=json", "--prefer=MIT,Apache-2.0"]);
+    tool.args(["--format=json", "--prefer=MIT,Apache-2.0", "--features", CLI.features]);
     let bundle = parse_json(&capture_stdout(&mut tool)?)?;
     let mut cargo = workspace.cargo();
-    cargo.args(["metadata", "--locked", "--format-version=1"]);
+    cargo.args(["metadata", "--locked", "--format-version=1", "--features", CLI.features]);
     let metadata = parse_json(&capture_stdout(&mut cargo)?)?;
 
     let mut texts_by_crate = BTreeMap::new();

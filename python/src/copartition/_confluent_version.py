@@ -48,6 +48,6 @@ def _has_producer_classes() -> bool:
         from confluent_kafka import cimpl, serializing_producer
 
         bases = resolve_bases((cimpl.Producer, serializing_producer.SerializingProducer))
-    except (ImportError, AttributeError, TypeError):
+    except ImportError, AttributeError, TypeError:
         return False
     return all(isinstance(base, type) for base in bases)

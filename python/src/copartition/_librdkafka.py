@@ -153,7 +153,7 @@ def _find_exported(library: str | None, function: str) -> int | None:
         # `RTLD_NOLOAD` (not on Windows) opens only a library that is already loaded, so that this
         # lookup does not load a second librdkafka.
         pointer = ctypes.CDLL(library, getattr(os, "RTLD_NOLOAD", 0))[function]
-    except (OSError, AttributeError):
+    except OSError, AttributeError:
         return None
     return ctypes.cast(pointer, ctypes.c_void_p).value
 

@@ -2,19 +2,16 @@
 
 import re
 from collections.abc import Callable, Mapping
-from typing import TypeVar
 
 from copartition._native import Error
-
-_DropIn = TypeVar("_DropIn")
 
 # These are the names that Kafka allows. No record could match any other entry, such as `orders-*`.
 _TOPIC_NAME = re.compile(r"(?!\.\.?$)[A-Za-z0-9._-]{1,249}")
 
 
-def create_per_topic(
-    topics: Mapping[str, str] | None, create: Callable[[str], _DropIn]
-) -> dict[str, _DropIn]:
+def create_per_topic[T](
+    topics: Mapping[str, str] | None, create: Callable[[str], T]
+) -> dict[str, T]:
     """Returns each topic's drop-in, which `create` makes from the name of a partitioner."""
     if topics is None:
         return {}

@@ -1355,8 +1355,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:hash")
         .default()
-        .checked("1.0.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.0.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("reference_hash")
         .setting(
@@ -1366,8 +1366,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:reference_hash")
         .since("1.18.0")
-        .checked("1.18.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.18.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("consistent_crc")
         .setting(
@@ -1377,8 +1377,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:consistent_crc")
         .since("1.41.0")
-        .checked("1.41.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.41.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("murmur2")
         .setting(
@@ -1388,8 +1388,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:murmur2")
         .since("1.50.0")
-        .checked("1.50.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.50.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("custom_crc32")
         .setting(
@@ -1400,8 +1400,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:custom_crc32")
         .since("1.12.0")
-        .checked("1.12.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.12.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("custom_crc32_abs_first")
         .setting(
@@ -1412,8 +1412,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:custom_crc32_abs_first")
         .since("1.18.0")
-        .checked("1.18.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.18.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("custom_hash_unsigned")
         .setting(
@@ -1423,8 +1423,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("sarama:custom_hash_unsigned")
         .since("1.41.0")
-        .checked("1.41.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.41.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("random")
         .setting(
@@ -1433,8 +1433,8 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME = VALUE"),
         )
         .partitioner("sarama:random")
-        .checked("1.0.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.0.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("round_robin")
         .setting(
@@ -1443,8 +1443,8 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME = VALUE"),
         )
         .partitioner("sarama:round_robin")
-        .checked("1.0.0"..="1.62.0")
-        .run("IBM/sarama 1.61.1"),
+        .checked("1.0.0"..="1.63.0")
+        .run("IBM/sarama 1.63.0"),
     Row::client("sarama")
         .short_name("manual")
         .setting(
@@ -1453,8 +1453,8 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME = VALUE"),
         )
         .partitioner("sarama:manual")
-        .checked("1.0.0"..="1.62.0")
-        .read("IBM/sarama 1.61.1 partitioner.go", SETS_PARTITION_ITSELF),
+        .checked("1.0.0"..="1.63.0")
+        .read("IBM/sarama 1.63.0 partitioner.go", SETS_PARTITION_ITSELF),
     Row::client("telegraf")
         .setting(Setting::described("outputs.kafka (sarama's default)"))
         .partitioner("telegraf")
@@ -1692,8 +1692,8 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("franz-go")
         .since("1.6.0")
         .default()
-        .checked("1.6.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("1.6.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .setting(Setting::described("no RecordPartitioner: StickyKeyPartitioner"))
         .partitioner("franz-go")
@@ -1710,8 +1710,8 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go")
-        .checked("0.1.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.1.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("kafka_hasher_fnv1a")
         .setting(
@@ -1721,8 +1721,8 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_FNV1A),
         )
         .partitioner("franz-go:kafka_hasher_fnv1a")
-        .checked("0.1.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.1.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("sarama_hasher")
         .setting(
@@ -1732,8 +1732,8 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_FNV1A),
         )
         .partitioner("franz-go:sarama_hasher")
-        .checked("0.1.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.1.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("sarama_hasher_crc32")
         .setting(
@@ -1743,8 +1743,8 @@ pub(super) const ROWS: &[Row] = &[
                 .declarations(GO_CRC32),
         )
         .partitioner("franz-go:sarama_hasher_crc32")
-        .checked("0.1.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.1.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("sarama_compat_hasher")
         .setting(
@@ -1755,8 +1755,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:sarama_compat_hasher")
         .since("1.16.0")
-        .checked("1.16.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("1.16.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("sarama_compat_hasher_crc32")
         .setting(
@@ -1767,8 +1767,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:sarama_compat_hasher_crc32")
         .since("1.16.0")
-        .checked("1.16.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("1.16.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("sticky")
         .setting(
@@ -1777,8 +1777,8 @@ pub(super) const ROWS: &[Row] = &[
                 .syntax("NAME(VALUE)"),
         )
         .partitioner("franz-go:sticky")
-        .checked("0.1.0"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.1.0"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("round_robin")
         .setting(
@@ -1788,8 +1788,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:round_robin")
         .since("0.10.2")
-        .checked("0.10.2"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.10.2"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("least_backup")
         .setting(
@@ -1799,8 +1799,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:least_backup")
         .since("0.10.1")
-        .checked("0.10.1"..="1.22.5")
-        .run("twmb/franz-go 1.22.3"),
+        .checked("0.10.1"..="1.22.6")
+        .run("twmb/franz-go 1.22.6"),
     Row::client("franz-go")
         .short_name("manual")
         .setting(
@@ -1810,8 +1810,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("franz-go:manual")
         .since("0.8.1")
-        .checked("0.8.1"..="1.22.5")
-        .read("twmb/franz-go 1.22.3 pkg/kgo/partitioner.go", SETS_PARTITION_ITSELF),
+        .checked("0.8.1"..="1.22.6")
+        .read("twmb/franz-go 1.22.6 pkg/kgo/partitioner.go", SETS_PARTITION_ITSELF),
     Row::client("rpk")
         .setting(Setting::named("rpk").described_value("topic produce, without --partition"))
         .partitioner("franz-go")
@@ -2039,8 +2039,8 @@ pub(super) const ROWS: &[Row] = &[
         .setting(Setting::described("no partitioner"))
         .partitioner("platformatic")
         .default()
-        .checked("0.1.0"..="2.15.0")
-        .run("@platformatic/kafka 1.35.0, 2.15.0"),
+        .checked("0.1.0"..="2.20.0")
+        .run("@platformatic/kafka 1.35.0, 2.20.0"),
     Row::client("platformatic")
         .short_name("compatibility")
         .setting(
@@ -2051,8 +2051,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("platformatic:compatibility")
         .since("1.32.0")
-        .checked("1.32.0"..="2.15.0")
-        .run("@platformatic/kafka 1.35.0, 2.15.0"),
+        .checked("1.32.0"..="2.20.0")
+        .run("@platformatic/kafka 1.35.0, 2.20.0"),
     Row::client("kafka-node")
         .setting(
             Setting::named("partitionerType")
@@ -2536,7 +2536,7 @@ pub(super) const ROWS: &[Row] = &[
         .setting(Setting::described("FNV-1a without a sign rule"))
         .partitioner("fnv1a-unsigned")
         .port()
-        .run("franz-go 1.22.3, whose SaramaHasher is this"),
+        .run("franz-go 1.22.6, whose SaramaHasher is this"),
     Row::client("port")
         .short_name("java_string_abs")
         .setting(Setting::described("abs(String.hashCode % n)"))

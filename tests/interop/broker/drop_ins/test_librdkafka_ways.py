@@ -74,7 +74,7 @@ def test_the_example_of_the_readme_matches_kafka_python(new_topic, by_kafka_pyth
 
 def test_the_check_of_the_manual_finds_a_forgotten_topic_configuration(send, by_kafka_python):
     partitions, misplaced = send("forgotten", "java")
-    assert misplaced == sum(map(int.__ne__, partitions, by_kafka_python)) > 40
+    assert misplaced == sum(map(int.__ne__, partitions, by_kafka_python, strict=True)) > 40
 
 
 def test_null_keys_reach_a_partitioner_that_hashes_them(send, by_kafka_python):

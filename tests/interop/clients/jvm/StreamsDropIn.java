@@ -64,11 +64,10 @@ public class StreamsDropIn {
                 .filter((key, value) -> !key.equals("poison"))
                 .to("filtered", withFailingPartitioner());
         CompletableFuture<Throwable> unexpected = new CompletableFuture<>();
-        unexpected.thenAccept(
-                why -> {
-                    why.printStackTrace();
-                    Runtime.getRuntime().halt(1);
-                });
+        unexpected.thenAccept(why -> {
+            why.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
         KafkaStreams streams = start(arguments, "shop", shop, Map.of(), unexpected);
 
         Map<String, ?> skips =
@@ -114,15 +113,11 @@ public class StreamsDropIn {
         KStream<Windowed<String>, Long> stream = counts.toStream();
         stream.to(kind + "-plain", Produced.with(keys, Serdes.Long()));
         Map.of("java", "java", "librdkafka", "librdkafka", "named", ownName)
-                .forEach(
-                        (topic, name) -> {
-                            var partitioner =
-                                    new StreamsPartitioner<Windowed<String>, Long>(
-                                            name, keys.serializer());
-                            stream.to(
-                                    kind + "-" + topic,
-                                    Produced.with(keys, Serdes.Long(), partitioner));
-                        });
+                .forEach((topic, name) -> {
+                    var partitioner =
+                            new StreamsPartitioner<Windowed<String>, Long>(name, keys.serializer());
+                    stream.to(kind + "-" + topic, Produced.with(keys, Serdes.Long(), partitioner));
+                });
     }
 
     /** Starts an application that copies {@code poisoned}, and returns the error that stops it. */
@@ -173,11 +168,10 @@ public class StreamsDropIn {
                 "dsl.store.suppliers.class",
                 "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);
-        streams.setUncaughtExceptionHandler(
-                why -> {
-                    stopped.complete(why);
-                    return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
-                });
+        streams.setUncaughtExceptionHandler(why -> {
+            stopped.complete(why);
+            return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
         streams.start();
         return streams;
     }

@@ -43,12 +43,11 @@ public class StreamsShop {
                 "dsl.store.suppliers.class",
                 "org.apache.kafka.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
         try (KafkaStreams streams = new KafkaStreams(topology().build(), settings)) {
-            streams.setUncaughtExceptionHandler(
-                    why -> {
-                        why.printStackTrace();
-                        Runtime.getRuntime().halt(1);
-                        return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
-                    });
+            streams.setUncaughtExceptionHandler(why -> {
+                why.printStackTrace();
+                Runtime.getRuntime().halt(1);
+                return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+            });
             streams.start();
             System.in.readAllBytes();
         }

@@ -143,7 +143,7 @@ class _Copier:
         # A dry run has not advanced the offsets, so it computes where the next round would start.
         current = self._progress if self._writer else progress.advanced_to(progress.ends)
         starts = current.offsets
-        copied += self._copy_round(starts, list(map(max, starts, old.ends)))
+        copied += self._copy_round(starts, list(map(max, starts, old.ends, strict=False)))
         print(
             f"{'copied' if self._writer else 'would copy'} {format_count(copied, 'record')} "
             f"from {old.name} to {new.name} "
@@ -271,7 +271,7 @@ class _Copier:
         read, and the next run might no longer find them.
         """
         cluster, old = self._cluster, self._old
-        starts = list(map(max, starts, cluster.fetch_topic(old.name).starts))
+        starts = list(map(max, starts, cluster.fetch_topic(old.name).starts, strict=False))
         backlog.add_second_read(reader.read(cluster, old.name, starts, ends), starts)
         cluster.require_unchanged(old)
 
@@ -299,13 +299,13 @@ class _Copier:
             newer_from = cluster.offsets_for_time(old, oldest_time + 1)
             round_ends = newer_from
             if by_arrival and rounds.ends:
-                round_ends = list(map(max, newer_from, rounds.ends))
+                round_ends = list(map(max, newer_from, rounds.ends, strict=False))
             for records in reader.read(cluster, old.name, newer_from, round_ends):
                 backlog.add_already_written(records, Origin.EARLIER_ROUND)
             for records in reader.read(cluster, old.name, round_ends, starts):
                 backlog.add_already_written(records, Origin.COPIED)
 
-        foreign_from = list(map(max, reverse.offsets, new.starts))
+        foreign_from = list(map(max, reverse.offsets, new.starts, strict=False))
         for records in reader.read(cluster, new.name, foreign_from, new.ends):
             foreign = [
                 record

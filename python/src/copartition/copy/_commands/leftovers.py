@@ -70,7 +70,7 @@ def _read_leftovers(
     """Returns the number of uncopied records, and the keys and positions of `top` of them."""
     count = 0
     examples: list[str] = []
-    starts = list(map(max, progress.offsets, old.starts))
+    starts = list(map(max, progress.offsets, old.starts, strict=False))
     # An open or aborted transaction also shows that a producer still uses the topic.
     for records in reader.read(cluster, old.name, starts, old.ends, uncommitted=True):
         for key, _, _, _, partition, offset in records:

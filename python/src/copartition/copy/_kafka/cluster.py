@@ -271,7 +271,7 @@ class Cluster:
         self.leaders.update(name, leaders)
         return str(description.topic_id), description.partitions
 
-    def _probe_leader(self, topic: str, partition: int) -> "futures.Future[Any]":
+    def _probe_leader(self, topic: str, partition: int) -> futures.Future[Any]:
         """Sends a request that only the partition's leader can answer."""
         wanted = TopicPartition(topic, partition)
         pending = self._admin.list_offsets({wanted: _LATEST}, request_timeout=_MAX_ATTEMPT_SECONDS)

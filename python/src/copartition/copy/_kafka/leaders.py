@@ -20,7 +20,7 @@ _PROBE_SECONDS = 3
 class LeaderMonitor:
     """Remembers each partition's leader. `probe` starts a request to a partition's leader."""
 
-    def __init__(self, probe: Callable[[str, int], "futures.Future[Any]"], timeout: int) -> None:
+    def __init__(self, probe: Callable[[str, int], futures.Future[Any]], timeout: int) -> None:
         self._probe, self._timeout = probe, timeout
         # Each topic has the broker id of each partition's leader, or None if it has no leader.
         self._leaders: dict[str, dict[int, int | None]] = defaultdict(dict)

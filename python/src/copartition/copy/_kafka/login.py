@@ -76,7 +76,7 @@ class Login:
             ]
         self.properties |= _select_properties(settings, names, pairs, timeout)
 
-    def __enter__(self) -> "Login":
+    def __enter__(self) -> Login:
         return self
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:

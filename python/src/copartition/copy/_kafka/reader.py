@@ -45,7 +45,7 @@ def read(
     *,
     uncommitted: bool = False,
     log: CodecLog | None = None,
-) -> Generator[list[Record], None, None]:
+) -> Generator[list[Record]]:
     """Yields all records from `starts` to `ends` in batches, or raises.
 
     It waits for open transactions unless `uncommitted` is set, which also yields aborted
@@ -187,7 +187,7 @@ def _take_records(
             positions[partition] = offset + 1
             try:
                 headers = message.headers()
-            except (SystemError, UnicodeError):
+            except SystemError, UnicodeError:
                 raise CopyError(
                     f"{topic}: partition {partition}, offset {offset} has a header whose name is "
                     "not UTF-8. confluent-kafka cannot read it"

@@ -76,7 +76,9 @@ def require_java_placement(cluster: Cluster, old: Topic) -> None:
     """Raises if Java's partitioner, the default, does not explain the old topic's partitions."""
     # A busy new producer can hide the topic's usual partitioner in the newest records, so the
     # oldest records are sampled too.
-    oldest_ends = list(map(min, old.ends, [start + _SAMPLE_RECORDS for start in old.starts]))
+    oldest_ends = list(
+        map(min, old.ends, [start + _SAMPLE_RECORDS for start in old.starts], strict=False)
+    )
     oldest = replace(old, ends=oldest_ends)
     records = _sample_newest_keys(cluster, old)
     if oldest != old:
@@ -149,7 +151,7 @@ def _sample_newest_keys(cluster: Cluster, topic: Topic) -> list[Record]:
     sample: dict[tuple[bytes, int], Record] = {}
     ends, step, size = topic.ends, _SAMPLE_RECORDS, 0
     while ends != topic.starts and len(sample) < _MIN_SAMPLE_KEYS:
-        starts = list(map(max, topic.starts, [end - step for end in ends]))
+        starts = list(map(max, topic.starts, [end - step for end in ends], strict=False))
         for records in reader.read(cluster, topic.name, starts, ends):
             for key, _, _, time, partition, offset in records:
                 if key is not None and (key, partition) not in sample and size < _MAX_SAMPLE_BYTES:

@@ -109,13 +109,13 @@ def create_reverse_progress(old: Topic, new: Topic, offsets: list[int]) -> Progr
     It is exact only if `offsets` are the new topic's ends. Otherwise that copy must audit it first.
     """
     stamp = Stamp(new.id, old.id, new.partitions, old.partitions)
-    offsets = list(map(min, offsets, new.ends))
+    offsets = list(map(min, offsets, new.ends, strict=False))
     return Progress(offsets, offsets, stamp, is_exact=offsets == new.ends)
 
 
 def first_unaccounted(reverse: Progress, new: Topic) -> list[int]:
     """Returns each partition's first offset in the new topic that `reverse` may not cover."""
-    return list(map(max, reverse.offsets, new.starts))
+    return list(map(max, reverse.offsets, new.starts, strict=False))
 
 
 def expiry_limit(state: ClusterState) -> float:

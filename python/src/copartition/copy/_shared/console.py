@@ -32,7 +32,7 @@ class ProgressMeter:
         self._interval = 0.5 if self._is_terminal else 10
         self._shown_at = time.monotonic()
 
-    def __enter__(self) -> "ProgressMeter":
+    def __enter__(self) -> ProgressMeter:
         return self
 
     def __exit__(self, *exception: object) -> None:

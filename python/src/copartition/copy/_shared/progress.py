@@ -83,11 +83,11 @@ class Progress:
         after = bisect_left(ranges, (offset + 1,))
         return after > 0 and offset < ranges[after - 1][1]
 
-    def advanced_to(self, offsets: list[int]) -> "Progress":
+    def advanced_to(self, offsets: list[int]) -> Progress:
         """Returns a progress in which all records before `offsets` are copied too."""
         return self.with_ranges([0] * len(offsets), offsets)
 
-    def with_ranges(self, starts: list[int], ends: list[int]) -> "Progress":
+    def with_ranges(self, starts: list[int], ends: list[int]) -> Progress:
         """Returns a progress in which the records from `starts` to `ends` are copied too."""
         offsets, skips = [], {}
         for partition, added in enumerate(zip(starts, ends, strict=True)):
@@ -101,7 +101,12 @@ class Progress:
             offsets.append(ranges[0][1])
             if ranges[1:]:
                 skips[partition] = ranges[1:]
-        return replace(self, offsets=offsets, ends=list(map(max, self.ends, offsets)), skips=skips)
+        return replace(
+            self,
+            offsets=offsets,
+            ends=list(map(max, self.ends, offsets, strict=False)),
+            skips=skips,
+        )
 
 
 def group_id(old: str, new: str) -> str:
@@ -195,5 +200,5 @@ def _decode_partition(offset: int, text: str) -> Progress | None:
         ends, lag = [stored["end"]], stored.get("lag")
         rounds = decode_rounds(stored["rounds"]) if "rounds" in stored else Rounds()
         return Progress([offset], ends, stamp, skips, is_exact, deleted, is_unused, lag, rounds)
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None

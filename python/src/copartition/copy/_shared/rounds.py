@@ -40,7 +40,7 @@ class Rounds:
     boundaries: list[list[int]] = field(default_factory=list)
     has_merged: bool = False
 
-    def ended_at(self, topic: Topic, time: int) -> "Rounds":
+    def ended_at(self, topic: Topic, time: int) -> Rounds:
         """Returns the rounds after a copy up to the ends of a snapshot taken just after `time`."""
         return replace(
             self, ends=topic.ends, time=time, delete_retention_ms=topic.delete_retention_ms
@@ -51,7 +51,7 @@ class Rounds:
         """Whether the round after `ends` has its boundary, which an interrupted run can leave."""
         return self.ends in self.boundaries
 
-    def with_boundary(self) -> "Rounds":
+    def with_boundary(self) -> Rounds:
         """Returns the rounds with a boundary at `ends`, unless an interrupted run has added it."""
         if self.ends_with_boundary:
             return self

@@ -45,23 +45,22 @@ final class TopicPartitioners {
      */
     private void refuseIfRespelled(String topic) {
         Pattern respelled = respellings(topic);
-        configured.forEach(
-                (spelling, partitioner) -> {
-                    if (respelled.matcher(spelling).matches()
-                            && !partitioner.name().equals(forOtherTopics.name())) {
-                        throw new ConfigException(
-                                String.format(
-                                        "cannot tell whether %1$s%2$s is meant for the topic %3$s,"
-                                            + " because environment variables respell names: set"
-                                            + " %1$s%3$s in a file or in code, to %4$s if it is and"
-                                            + " to %5$s if it is not",
-                                        ProducerPartitioner.FOR_TOPIC,
-                                        spelling,
-                                        topic,
-                                        partitioner,
-                                        forOtherTopics));
-                    }
-                });
+        configured.forEach((spelling, partitioner) -> {
+            if (respelled.matcher(spelling).matches()
+                    && !partitioner.name().equals(forOtherTopics.name())) {
+                throw new ConfigException(
+                        String.format(
+                                "cannot tell whether %1$s%2$s is meant for the topic %3$s,"
+                                        + " because environment variables respell names: set"
+                                        + " %1$s%3$s in a file or in code, to %4$s if it is and"
+                                        + " to %5$s if it is not",
+                                ProducerPartitioner.FOR_TOPIC,
+                                spelling,
+                                topic,
+                                partitioner,
+                                forOtherTopics));
+            }
+        });
     }
 
     /**

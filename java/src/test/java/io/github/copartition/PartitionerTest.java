@@ -134,14 +134,13 @@ final class PartitionerTest {
     @Test
     void interruptsInTheMiddleOfACallChangeNoAnswer() throws Exception {
         FutureTask<Void> work =
-                new FutureTask<>(
-                        () -> {
-                            for (int interrupts = 0; interrupts < 200; ) {
-                                placeRandomKeys(10);
-                                interrupts += Thread.interrupted() ? 1 : 0;
-                            }
-                            return null;
-                        });
+                new FutureTask<>(() -> {
+                    for (int interrupts = 0; interrupts < 200; ) {
+                        placeRandomKeys(10);
+                        interrupts += Thread.interrupted() ? 1 : 0;
+                    }
+                    return null;
+                });
         Thread thread = new Thread(work);
         thread.start();
         while (!work.isDone()) {
