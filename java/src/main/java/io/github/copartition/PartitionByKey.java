@@ -178,8 +178,8 @@ public final class PartitionByKey<R extends ConnectRecord<R>>
         if (key == null || key instanceof byte[]) {
             return (byte[]) key;
         }
-        if (key instanceof ByteBuffer) {
-            return Utils.toArray((ByteBuffer) key);
+        if (key instanceof ByteBuffer buffer) {
+            return Utils.toArray(buffer);
         }
         throw new DataException(
                 String.format(

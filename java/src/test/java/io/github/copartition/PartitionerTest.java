@@ -110,7 +110,7 @@ final class PartitionerTest {
         together(
                 80,
                 () -> {
-                    int count = -(int) Thread.currentThread().getId();
+                    int count = -(int) Thread.currentThread().threadId();
                     placeRandomKeys(2000);
                     Exception error =
                             assertThrows(
@@ -242,7 +242,7 @@ final class PartitionerTest {
     }
 
     private static void placeRandomKeys(int keys) {
-        Random random = new Random(Thread.currentThread().getId());
+        Random random = new Random(Thread.currentThread().threadId());
         for (int i = 0; i < keys; i++) {
             byte[] key = new byte[1 + random.nextInt(300)];
             random.nextBytes(key);
