@@ -118,14 +118,11 @@ class LibrdkafkaPlacement {
 const isGiven = (partition) =>
   partition !== null && partition !== undefined && (Number(partition) | 0) >= 0
 
-// The key as these clients pass it to librdkafka: null for a view without memory, an empty key for
-// an empty part of memory, and text up to its first NUL.
+// The key as these clients pass it to librdkafka: the bytes of a view, or text up to its first NUL.
 function sent(key) {
   if (key === null || key === undefined) return null
-  if (key instanceof Uint8Array) return key.buffer.byteLength === 0 ? null : key
-  if (ArrayBuffer.isView(key)) {
-    return sent(new Uint8Array(key.buffer, key.byteOffset, key.byteLength))
-  }
+  if (key instanceof Uint8Array) return key
+  if (ArrayBuffer.isView(key)) return new Uint8Array(key.buffer, key.byteOffset, key.byteLength)
   const text = String(key)
   const end = text.indexOf('\0')
   return end === -1 ? text : text.slice(0, end)

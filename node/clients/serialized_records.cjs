@@ -39,13 +39,12 @@ function copyHeader(header) {
 }
 
 /**
- * Copies the bytes of a typed array or a `DataView`, and returns any other value unchanged. An
- * empty view is not copied, because the client could send its copy as null.
+ * Copies the bytes of a typed array or a `DataView`, and returns any other value unchanged.
  *
  * @param {any} value
  */
 function copyIfBinary(value) {
-  if (!ArrayBuffer.isView(value) || value.byteLength === 0) return value
+  if (!ArrayBuffer.isView(value)) return value
   return Buffer.from(new Uint8Array(value.buffer, value.byteOffset, value.byteLength))
 }
 

@@ -55,8 +55,7 @@ test('a partition that is named is kept, and no count is asked for', async () =>
 test('a record without a key is left to the client, and an unassigned key is drawn', async () => {
   const own = new Recording(6)
   const producer = setPartitioner(own, 'librdkafka')
-  // The client makes no key of an empty buffer, and an empty key of an empty string.
-  const keyless = [{ value: 'v' }, { key: null, value: 'v' }, { key: Buffer.alloc(0), value: 'v' }]
+  const keyless = [{ value: 'v' }, { key: null, value: 'v' }, { key: undefined, value: 'v' }]
   await producer.send({ topic, messages: keyless })
   assert.deepEqual(own.partitions(), [undefined, undefined, undefined])
   assert.equal(own.asked, 0)
@@ -70,7 +69,7 @@ test('a record without a key is left to the client, and an unassigned key is dra
   )
 })
 
-test('an empty part of a buffer is sent as an empty key, and an empty buffer as none', async () => {
+test('every empty buffer is placed as an empty key', async () => {
   const own = new Recording(6)
   const producer = setPartitioner(own, 'java')
   const buffer = Buffer.from('abc')
@@ -78,8 +77,7 @@ test('an empty part of a buffer is sent as an empty key, and an empty buffer as 
   const wholes = [Buffer.alloc(0), Buffer.from(''), Buffer.allocUnsafe(0), Buffer.concat([])]
   const messages = [...parts, ...wholes, new Uint8Array()].map((key) => ({ key, value: 'v' }))
   await producer.send({ topic, messages })
-  const empty = partition('', 6)
-  assert.deepEqual(own.partitions(), [empty, empty, ...Array(5).fill(undefined)])
+  assert.deepEqual(own.partitions(), Array(7).fill(partition('', 6)))
 })
 
 test('a record without a key is hashed where the partitioner does', async () => {

@@ -31,8 +31,8 @@ const KEYS = [
   null,
   undefined,
 ]
-const TEXTS = ['user-3', 'schlüssel', '\ufffd', 'a', 'a\0b', 'A', '42', '', '']
-const SENT = [...TEXTS, null, null, null, null]
+const TEXTS = ['user-3', 'schlüssel', '\ufffd', 'a', 'a\0b', 'A', '42', '', '', '', '']
+const SENT = [...TEXTS, null, null]
 // The KafkaJS-style producer refuses other keys.
 const isAccepted = (key) => typeof (key ?? '') === 'string' || Buffer.isBuffer(key)
 const value = Buffer.from('v')

@@ -140,6 +140,8 @@ fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usiz
         join_search_path(packages.iter().map(|package| package.project.join("node_modules")))?;
     let mut node = test_command(workspace, project)?;
     node.env("NODE_PATH", node_path).env("PYTHON", tools::find_oldest_python()?);
+    // A failed test leaves its producer connected, which would keep the process alive.
+    node.arg("--test-force-exit");
     run_tests(node.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
 }
 

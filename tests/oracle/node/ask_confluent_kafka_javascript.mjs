@@ -1,7 +1,5 @@
 // Asks the KafkaJS-like producer of @confluentinc/kafka-javascript, configured `with kafkaJS block`
 // or `without kafkaJS block`. It produces to librdkafka's mock cluster, so n cannot be huge.
-//
-// The empty key is given as a string: for an empty Buffer these clients send a null key.
 
 import { dirname, join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -41,7 +39,7 @@ await producer.disconnect()
 
 /** Sends one record: with several, `send` does not return which record is where. */
 async function placed(key, topic) {
-  const message = { key: key?.length === 0 ? '' : key, value: 'v' }
+  const message = { key, value: 'v' }
   const [{ partition }] = await producer.send({ topic, messages: [message] })
   return partition
 }

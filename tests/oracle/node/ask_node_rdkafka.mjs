@@ -1,7 +1,5 @@
 // Asks the `Producer` of node-rdkafka or of @confluentinc/kafka-javascript, whichever is installed,
 // with nothing set. It produces to librdkafka's mock cluster, so n cannot be huge.
-//
-// The empty key is given as a string: for an empty Buffer these clients send a null key.
 
 import { dirname, join } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -60,7 +58,7 @@ function placed(keys, topic) {
       }
     })
     keys.forEach((key, i) => {
-      producer.produce(topic, null, Buffer.from('v'), key?.length === 0 ? '' : key, null, i)
+      producer.produce(topic, null, Buffer.from('v'), key, null, i)
     })
   })
 }

@@ -37,11 +37,8 @@ export const librdkafka = {
   ...(transactionalId && { 'transactional.id': transactionalId }),
 }
 
-/**
- * The key serializer of every client that takes one. An empty key is a part of a Buffer, since the
- * clients on librdkafka send an empty Buffer as a null key.
- */
-export const serialize = (key) => key && Buffer.from(`00${key.hex}`, 'hex').subarray(1)
+/** The key serializer of every client that takes one. */
+export const serialize = (key) => key && Buffer.from(key.hex, 'hex')
 
 console.error('started')
 

@@ -1,8 +1,6 @@
 // Sends with the KafkaJS-like producer of @confluentinc/kafka-javascript, configured with a
 // `kafkaJS` block or without: produce_confluent_kafka_javascript.mjs BOOTSTRAP TOPIC SETTING.
 // SETTING is `kafkajs` or `consistent_random`.
-//
-// The empty key is given as a string: for an empty Buffer the client sends a null key.
 
 import { records, require } from './records.mjs'
 
@@ -15,7 +13,7 @@ const producer = new Kafka(
     : { 'bootstrap.servers': bootstrap, 'log_level': 3 },
 ).producer()
 await producer.connect()
-const messages = records.map(({ key, value }) => ({ key: key?.length === 0 ? '' : key, value }))
+const messages = records.map(({ key, value }) => ({ key, value }))
 await producer.send({ topic, messages })
 console.log(messages.length)
 await producer.disconnect()
