@@ -60,7 +60,7 @@ static int is_available(const rd_kafka_topic_s *rkt, int32_t partition) {
 static void call_rdkafka_partitioner(const cop_partitioner *partitioner) {
     uint32_t unassigned;
     for (unassigned = COP_UNASSIGNED_CLIENT; unassigned <= COP_UNASSIGNED_ERROR; unassigned++) {
-        cop_rdkafka_state state;
+        cop_rdkafka_state state = {};
         size_t k;
         ignore(cop_rdkafka_state_init(&state, partitioner, unassigned, choose_last_partition,
                                       is_available));
