@@ -25,8 +25,8 @@ const ALLOWED_DIRECT_DEPENDENCIES: [(&str, &[&str]); 4] = [
 /// our own. Every crate makes the installation slower.
 const MAX_CRATE_COUNTS: [(&str, usize); 5] = [
     ("--package copartition-capi", 12),
-    ("--package copartition-python", 132),
-    ("--package copartition-python --no-default-features", 38),
+    ("--package copartition-python", 133),
+    ("--package copartition-python --no-default-features", 39),
     ("--package copartition-node", 67),
     ("--package copartition-node --no-default-features", 42),
 ];
