@@ -1,6 +1,6 @@
 module github.com/copartition/copartition/go/copkafka
 
-go 1.27.0
+go 1.27
 
 require (
 	github.com/copartition/copartition/go v0.2.1

@@ -1,6 +1,6 @@
 module github.com/copartition/copartition/go/copsarama
 
-go 1.27.0
+go 1.27
 
 require (
 	github.com/IBM/sarama v1.40.0

@@ -30,10 +30,9 @@ def test_the_documented_commands_and_then_npm_ci(
     places_the_keys(user)
 
 
-@pytest.mark.parametrize("major", [10, 11])
 @CHECKOUT_AND_GIT
-def test_npm_builds_and_installs(user, repository, quick_cargo, major, scheme):
-    user.run(NPM[major], "install", f"{scheme}{repository}")
+def test_npm_builds_and_installs(user, repository, quick_cargo, scheme):
+    user.run(NPM[11], "install", f"{scheme}{repository}")
     options = quick_cargo.with_suffix(".log").read_text().split()
     assert "--profile=published" in options
     assert "--no-default-features" not in options

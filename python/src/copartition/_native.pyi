@@ -309,8 +309,6 @@ class LibrdkafkaPlugin:
 
         The function gets the return addresses on the native stack, and returns `None` if it fails.
         A thread-local variable would not do, because asyncio tasks create producers concurrently.
-
-        Raises `RuntimeError` if the plugin could not call that function on this thread.
         """
 
 @final
