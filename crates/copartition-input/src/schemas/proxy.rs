@@ -32,7 +32,7 @@ impl EnvironmentProxy {
 
         let first_set = variables.into_iter().find_map(|name| Some((name, non_empty_env(name)?)));
         let Some((variable, value)) = first_set else { return Ok(None) };
-        match Proxy::new(&value) {
+        match tunneling_proxy(&value) {
             Ok(proxy) if matches!(proxy.protocol(), ProxyProtocol::Http | ProxyProtocol::Https) => {
                 Ok(Some(Self { proxy, variable }))
             }
@@ -48,6 +48,21 @@ impl EnvironmentProxy {
     pub(super) fn describe(&self) -> String {
         format!("the proxy {}:{} from {}", self.proxy.host(), self.proxy.port(), self.variable)
     }
+}
+
+/// Parses the URL of a proxy through which every request is tunneled with `CONNECT`.
+///
+/// If the proxy forwarded a request instead, its own 403 or 404 would look like the registry's.
+fn tunneling_proxy(url: &str) -> Result<Proxy, ureq::Error> {
+    let parsed = Proxy::new(url)?;
+    let mut builder = Proxy::builder(parsed.protocol()).host(parsed.host()).port(parsed.port());
+    if let Some(username) = parsed.username() {
+        builder = builder.username(username);
+    }
+    if let Some(password) = parsed.password() {
+        builder = builder.password(password);
+    }
+    builder.force_tunnel(true).build()
 }
 
 /// Returns whether a list in the format of `NO_PROXY` covers a server.
@@ -102,6 +117,16 @@ fn non_empty_env(name: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_tunneling_proxy_keeps_every_part_of_its_url() -> Result<(), ureq::Error> {
+        let proxy = tunneling_proxy("https://me%40corp:p%3A%25@[::1]:3128")?;
+        assert!(proxy.force_tunnel() && !proxy.resolve_target());
+        assert_eq!(proxy.protocol(), ProxyProtocol::Https);
+        assert_eq!((proxy.host(), proxy.port()), ("[::1]", 3128));
+        assert_eq!((proxy.username(), proxy.password()), (Some("me@corp"), Some("p:%")));
+        Ok(())
+    }
 
     #[test]
     fn no_proxy_covers_domains_ports_wildcards_and_networks() {
