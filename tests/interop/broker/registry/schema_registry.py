@@ -103,9 +103,11 @@ def gate(url, folder):
 
 
 def certify(folder):
+    # Python rejects a CA that does not state this usage.
+    signs = "-addext keyUsage=keyCertSign"
     signed = "-CA ca.pem -CAkey ca.key -addext basicConstraints=CA:FALSE"
     signed += " -addext subjectAltName=IP:127.0.0.1"
-    for name, more in [("ca", ""), ("server", signed), ("client", signed)]:
+    for name, more in [("ca", signs), ("server", signed), ("client", signed)]:
         new = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
         files = f"-subj /CN={name} -keyout {name}.key -out {name}.pem"
         subprocess.run(f"{new} {files} {more}".split(), cwd=folder, check=True, capture_output=True)
