@@ -1246,8 +1246,8 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("librdkafka:murmur2")
         .since("2.0.0")
         .default()
-        .checked("2.3.0"..="3.28.1")
-        .run("quixstreams 3.28.1"),
+        .checked("2.3.0"..="3.28.2")
+        .run("quixstreams 3.28.2"),
     Row::client("quixstreams")
         .short_name("murmur2_random")
         .setting(
@@ -1258,8 +1258,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("librdkafka:murmur2_random")
         .since("2.6.0")
-        .checked("2.6.0"..="3.28.1")
-        .run("quixstreams 3.28.1"),
+        .checked("2.6.0"..="3.28.2")
+        .run("quixstreams 3.28.2"),
     Row::client("quixstreams")
         .short_name("consistent_random")
         .setting(
@@ -1269,8 +1269,8 @@ pub(super) const ROWS: &[Row] = &[
                 .location(Location::Other("producer_extra_config")),
         )
         .partitioner("librdkafka:consistent_random")
-        .checked("3.28.1"..="3.28.1")
-        .run("quixstreams 3.28.1"),
+        .checked("3.28.1"..="3.28.2")
+        .run("quixstreams 3.28.2"),
     Row::client("quixstreams")
         .short_name("fnv1a_random")
         .setting(
@@ -1280,8 +1280,8 @@ pub(super) const ROWS: &[Row] = &[
                 .location(Location::Other("producer_extra_config")),
         )
         .partitioner("librdkafka:fnv1a_random")
-        .checked("3.28.1"..="3.28.1")
-        .run("quixstreams 3.28.1"),
+        .checked("3.28.1"..="3.28.2")
+        .run("quixstreams 3.28.2"),
     Row::client("quixstreams")
         .setting(Setting::named("Partitioner").unset())
         .partitioner("librdkafka:consistent_random")
@@ -1294,20 +1294,20 @@ pub(super) const ROWS: &[Row] = &[
         .setting(Setting::named("partitioner").value("consistent_random").syntax(r#"NAME="VALUE""#))
         .partitioner("librdkafka:consistent_random")
         .default()
-        .checked("0.5.0"..="0.7.8")
-        .run("faststream 0.7.8"),
+        .checked("0.5.0"..="0.7.9")
+        .run("faststream 0.7.9"),
     Row::client("faststream.confluent")
         .short_name("murmur2_random")
         .setting(Setting::named("partitioner").value("murmur2_random").syntax(r#"NAME="VALUE""#))
         .partitioner("librdkafka:murmur2_random")
-        .checked("0.5.0"..="0.7.8")
-        .run("faststream 0.7.8"),
+        .checked("0.5.0"..="0.7.9")
+        .run("faststream 0.7.9"),
     Row::client("faststream.confluent")
         .short_name("fnv1a_random")
         .setting(Setting::named("partitioner").value("fnv1a_random").syntax(r#"NAME="VALUE""#))
         .partitioner("librdkafka:fnv1a_random")
-        .checked("0.5.0"..="0.7.8")
-        .run("faststream 0.7.8"),
+        .checked("0.5.0"..="0.7.9")
+        .run("faststream 0.7.9"),
     Row::client("bytewax")
         .short_name("consistent_random")
         .setting(
@@ -2163,14 +2163,14 @@ pub(super) const ROWS: &[Row] = &[
         .setting(Setting::named("producer_partitioner").unset())
         .partitioner("aiokafka")
         .default()
-        .checked("0.1.0"..="0.15.3")
-        .run("faust-streaming 0.15.3"),
+        .checked("0.1.0"..="0.15.6")
+        .run("faust-streaming 0.15.6"),
     Row::client("faststream.kafka")
         .setting(Setting::named("partitioner").value("DefaultPartitioner()"))
         .partitioner("aiokafka")
         .default()
-        .checked("0.1.0"..="0.7.8")
-        .run("faststream 0.7.8"),
+        .checked("0.1.0"..="0.7.9")
+        .run("faststream 0.7.9"),
     Row::client("pykafka")
         .short_name("random")
         .setting(Setting::named("partitioner").value("RandomPartitioner()"))
@@ -2518,7 +2518,7 @@ pub(super) const ROWS: &[Row] = &[
         .setting(Setting::described("murmur3 instead of murmur2"))
         .partitioner("murmur3-mask")
         .port()
-        .run("mmh3 5.3.1"),
+        .run("mmh3 5.3.2"),
     Row::client("port")
         .short_name("crc32_abs")
         .setting(Setting::described("abs(crc32)"))
