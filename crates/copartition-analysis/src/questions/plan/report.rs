@@ -180,6 +180,10 @@ impl PlanTotals {
             PartitionerOrigin::Inferred if name != defaults::PARTITIONER => {
                 format!("{name}, detected in these records (override it with -P)")
             }
+            PartitionerOrigin::InferredFromMixture if name == self.to.partitioner => format!(
+                "several partitioners wrote these records. This plan counts as if {name} had \
+                 written all of them. To make the producers match too, add --to-partitioner"
+            ),
             PartitionerOrigin::InferredFromMixture => format!(
                 "several partitioners wrote these records. This plan starts from {name} (override \
                  it with -P), and counts a key as moving if any of its records moves"
