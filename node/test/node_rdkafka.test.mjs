@@ -99,7 +99,7 @@ test('a partition that is named is kept, and a record without a key is left to t
   producer.produce(topic, 99, value, 'user-3')
   producer.produce(topic, null, value)
   producer.produce(topic, null, value, null)
-  producer.produce(topic, undefined, value, Buffer.alloc(0))
+  producer.produce(topic, undefined, value, undefined)
   assert.deepEqual(own.partitions(), [0, 99, -1, -1, -1])
   own.defaultPartition = 4
   producer.produce(topic, null, value, 'user-3')
