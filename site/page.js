@@ -380,7 +380,8 @@ on('click', ['example'], async () => (await loadTopic()).readExample())
 on('change', ['file'], async () => (await loadTopic()).readChosenFile())
 for (const form of document.forms) form.onsubmit = () => false
 
-addEventListener('hashchange', openLink)
+// An address such as `#grow` only scrolls to its section.
+addEventListener('hashchange', () => location.hash.includes('=') && openLink())
 addEventListener('dragover', (event) => event.preventDefault())
 addEventListener('drop', async (event) => {
   event.preventDefault()

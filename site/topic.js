@@ -21,8 +21,8 @@ const PASTED_NAME = 'the pasted keys'
 /** @type {Source | undefined} */
 export let source
 
-/** The count that the page has suggested for "Partitions after it". Any other one is the user's. */
-let suggestedCount = field('to').defaultValue
+/** The value of "Partitions after it", unless the user has typed another one for this source. */
+let suggestedCount = ''
 
 /** Returns the part of a request that says how to read the source. */
 export function readOptions() {
@@ -41,6 +41,7 @@ export function readOptions() {
  */
 export function setSource(newSource, partitions = '') {
   source = newSource
+  suggestedCount = value('to')
   field('topic-partitions').value = partitions
   field('key-field').value = ''
   field('partition-field').value = ''
@@ -76,7 +77,7 @@ export function readPairs() {
 /** Removes the pasted source before all of its text is replaced, since that may be another topic. */
 function removeReplacedPairs() {
   const { selectionStart, selectionEnd, value: text } = field('pairs')
-  const isAllSelected = selectionStart === 0 && selectionEnd === text.length
+  const isAllSelected = text.slice(selectionStart ?? 0, selectionEnd ?? 0).trim() === text.trim()
   if (isAllSelected && source?.name === PASTED_NAME) setSource()
 }
 
@@ -136,7 +137,7 @@ async function promptForTopicCount() {
   // Without a count, the module uses the lowest possible one.
   const answer = await askFor('identified', { 'split-keys': readOptions() }, source)
   if (!answer) return
-  if (answer.error) return show('identified', renderAnswer(answer))
+  if (answer.error) return show('identified', prompt, renderAnswer(answer))
   prompt.append(` These records need at least ${answer.answer.partitions}.`)
   show('identified', prompt, ...renderNotes(answer))
 }

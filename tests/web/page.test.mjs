@@ -251,6 +251,58 @@ test('the suggested partition count follows the topic, and a typed one stays', a
   assert.equal(await page.inputValue('#to'), '8')
 })
 
+test('a new topic gets its own suggested count, also after a reload', async () => {
+  const page = await open()
+  await showExample(page)
+  await page.reload()
+  await paste(page, javaPairs())
+  await fill(page, { 'topic-partitions': 50 })
+  assert.equal(await page.inputValue('#to'), '100')
+
+  await fill(page, { to: 60 })
+  await showExample(page)
+  assert.equal(await page.inputValue('#to'), '24')
+})
+
+test('text is replaced even if its last line break is not selected', async () => {
+  const page = await open()
+  await paste(page, `${javaPairs()}\n`)
+  await fill(page, { 'topic-partitions': 50 })
+  await page.focus('#pairs')
+  await page.$eval('#pairs', (pairs) => pairs.setSelectionRange(0, pairs.value.length - 1))
+  await page.keyboard.insertText('user-3,5')
+  await answered(page)
+  assert.equal(await page.inputValue('#topic-partitions'), '')
+})
+
+test('the page asks for the count even if it cannot read the records without it', async () => {
+  const page = await open()
+  await chooseFile(page, fileWithUnusualFields())
+  assert.match(await page.textContent('#identified'), /^How many partitions/)
+})
+
+test('the plan takes a list of keys, but no pairs of which one is incomplete', async () => {
+  const page = await open()
+  await paste(page, `${javaPairs()}\nuser-10,`)
+  await fill(page, { 'topic-partitions': 50 })
+  assert.equal(await page.textContent('#plan .source'), 'For any keys')
+
+  await paste(page, javaPairs().replaceAll(/,\d+/g, ''))
+  await fill(page, { 'topic-partitions': 50 })
+  assert.equal(await page.textContent('#plan .source'), 'For the records in the pasted keys')
+})
+
+test('the address of a section keeps what was typed', async () => {
+  const page = await open()
+  await fill(page, { key: 'mine', partitions: 30 })
+  await page.evaluate(async () => {
+    location.hash = 'grow'
+    await new Promise((changed) => addEventListener('hashchange', changed))
+  })
+  assert.equal(await page.inputValue('#key'), 'mine')
+  assert.equal(await page.inputValue('#partitions'), '30')
+})
+
 test('a question is not sent if a newer one has replaced it', async () => {
   const page = await open()
   await page.evaluate(() => {

@@ -53,13 +53,18 @@ impl Records {
 
         let mut analysis = start_analysis(count)?;
         let DetectedInput { mut source, note, format, key_origin, .. } =
-            self.open_source(&content, Some(count))?;
+            self.open_source(&content, Some(count), ReadPurpose::KeysAndPartitions)?;
         analysis.read_source(source.as_mut()).map_err(|error| match (error.kind(), format) {
             (ErrorKind::MissingPartition, InputFormat::Lines) => {
                 format!("{error}: each line must be a key and its partition, such as user-3,5")
             }
             _ => error.to_string(),
         })?;
+        // A plan needs no partitions, so it could take whole lines such as `user-3,` for keys.
+        // Opening the input as a list of keys refuses such lines.
+        if format == InputFormat::Lines {
+            self.open_source(&content, Some(count), ReadPurpose::Keys)?;
+        }
 
         let info = source.info();
         let coverage = info.coverage();
@@ -74,6 +79,7 @@ impl Records {
         &self,
         content: &Rc<[u8]>,
         partition_count: Option<PartitionCount>,
+        purpose: ReadPurpose,
     ) -> Result<DetectedInput, analysis::Error> {
         // The web page in `site/` asks the user to paste lines such as `user-3,5`. Pasted text has
         // no file name, and so no extension.
@@ -82,7 +88,7 @@ impl Records {
             key_field: self.key_field.clone().map(KeyField::Single),
             partition_field: self.partition_field.clone(),
             partition_count,
-            purpose: ReadPurpose::KeysAndPartitions,
+            purpose,
             expects_key_partition_pairs: is_pasted,
             ..ReadOptions::default()
         };
@@ -92,7 +98,7 @@ impl Records {
 
     /// Reads all records, and returns their highest partition plus 1.
     fn infer_partition_count(&self, content: &Rc<[u8]>) -> Result<PartitionCount, Box<dyn Error>> {
-        let mut source = self.open_source(content, None)?.source;
+        let mut source = self.open_source(content, None, ReadPurpose::KeysAndPartitions)?.source;
         let mut batch = Batch::new();
         let mut max_partition = 0;
         while source.read(&mut batch)? {
