@@ -118,7 +118,7 @@ fn prepare_programs(
         failures.record(frameworks::download(workspace, clients, all)).unwrap_or_default();
     write_ndjson(&workspace.target_path("broker/frameworks.ndjson"), &frameworks)?;
 
-    // These are the Go examples, built with the oldest supported Go and client versions. The list
+    // These are the Go examples, built with the oldest supported client versions. The list
     // is empty without `all`.
     let mut oldest_go = Vec::new();
     if all && let Some(examples) = failures.record(go::build_oldest_examples(workspace)) {

@@ -90,7 +90,7 @@ enum Task {
         #[arg(long, value_delimiter = ',', value_enum)]
         only: Vec<Suite>,
         /// Run what CI runs, if its tools are installed: every suite except `oracle`, with old and
-        /// new versions of Python and Node.js. With `CI=true`, a missing tool is then a failure.
+        /// new versions of Python. With `CI=true`, a missing tool is then a failure.
         #[arg(long)]
         full: bool,
         /// Like --full, and add the long checks: more versions, other toolchains, more random keys.

@@ -49,7 +49,7 @@ pub enum Suite {
     Lint,
     /// Tests the Python package. `--full` uses the oldest and the newest CPython.
     Python,
-    /// Tests the Node.js package. `--full` adds the newest Node.js.
+    /// Tests the Node.js package. `--full` adds bundlers and the clients on librdkafka.
     Node,
     /// Tests the jar with kafka-clients 3 and 4, and runs its linters.
     Java,
