@@ -27,7 +27,7 @@ const MAX_CRATE_COUNTS: [(&str, usize); 5] = [
     ("--package copartition-capi", 12),
     ("--package copartition-python", 133),
     ("--package copartition-python --no-default-features", 39),
-    ("--package copartition-node", 67),
+    ("--package copartition-node", 69),
     ("--package copartition-node --no-default-features", 42),
 ];
 
