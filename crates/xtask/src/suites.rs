@@ -328,7 +328,7 @@ fn quick_footer() -> String {
         "parity of the CLI, Java and Go, and parity with kafka-python 2",
         "more seeds and larger inputs in the Rust tests",
         "type checkers, and the packages without the topic analysis functions",
-        "other versions of Python and Node.js, bundlers, and copartition-rdkafka",
+        "other versions of Python, bundlers, and copartition-rdkafka",
     ]
     .join("\n  - ")
 }
