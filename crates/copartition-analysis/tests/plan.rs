@@ -805,3 +805,69 @@ fn the_last_step_in_place_checks_the_records_that_one_partitioner_placed() -> Te
     }
     Ok(())
 }
+
+/// Returns the steps of both checklists for a topic that grows to 24 partitions. Its records are
+/// `(key, partition)` on `partition_count` partitions.
+fn steps_for_records(
+    records: &[(String, u32)],
+    partition_count: u32,
+    options: PlanOptions,
+) -> TestResult<Vec<Vec<String>>> {
+    let rows: String = records.iter().map(|(key, at)| format!("{key},{at}\n")).collect();
+    let input = Box::new(std::io::Cursor::new(format!("key,partition\n{rows}")));
+    let options = PlanOptions { to_partitions: PartitionCount::new(24), ..options };
+    let mut analysis = options.start(PartitionCount::try_from(i64::from(partition_count))?)?;
+    analysis.read_source(open(InputFormat::Csv, "in", input, &ReadOptions::default())?.as_mut())?;
+    let checklists = analysis.finish()?.totals.checklists;
+    Ok(checklists.into_iter().map(|checklist| checklist.steps).collect())
+}
+
+#[test]
+fn the_steps_name_only_a_partitioner_that_the_user_or_the_records_name() -> TestResult {
+    let write = |key_count: u32, counts: &[u32]| -> TestResult<Vec<(String, u32)>> {
+        let mut records = Vec::new();
+        for &count in counts {
+            let Partitioning { resolved, partition_count } = partitioning("librdkafka", count)?;
+            for key in (0..key_count).map(|number| format!("user-{number}")) {
+                let at = resolved.partitioner.partition(Some(key.as_bytes()), partition_count)?;
+                records.push((key, at.ok_or("the key has no partition")?));
+            }
+        }
+        Ok(records)
+    };
+    let mentions = |steps: &[String], text: &str| steps.iter().any(|step| step.contains(text));
+
+    for (topic, records, count, is_shown) in [
+        ("many keys", write(300, &[6])?, 6, true),
+        ("one partition", write(300, &[1])?, 1, false),
+        ("two keys", write(2, &[6])?, 6, false),
+        ("few keys, grown", write(5, &[4, 6])?, 6, false),
+        ("no records", Vec::new(), 6, false),
+        ("own code", (0..600).map(|id| (id.to_string(), id % 6)).collect(), 6, false),
+    ] {
+        let inferred = steps_for_records(&records, count, PlanOptions::default())?;
+        assert_eq!(mentions(&inferred[0], "Choose one PARTITIONER"), !is_shown, "{topic}");
+        for steps in &inferred {
+            let check = if is_shown { "verify -P librdkafka" } else { "verify -P PARTITIONER" };
+            assert!(mentions(steps, check) && !mentions(steps, "java"), "{topic}: {steps:?}");
+        }
+
+        let options = PlanOptions { partitioner: resolve("sarama").ok(), ..PlanOptions::default() };
+        for steps in steps_for_records(&records, count, options)? {
+            assert!(mentions(&steps, "verify -P sarama"), "{topic}: {steps:?}");
+        }
+
+        // Producers whose partitioner is unknown need the new one, even if that is the default.
+        for target in ["java", "sarama:hash"] {
+            let to_partitioner = resolve(target).ok();
+            let options = PlanOptions { to_partitioner, ..PlanOptions::default() };
+            let client = if is_shown { "librdkafka" } else { "CLIENT" };
+            for steps in steps_for_records(&records, count, options)? {
+                let command = format!("settings {client} --like {target}");
+                assert!(mentions(&steps, &command), "{topic}: {steps:?}");
+                assert!(!mentions(&steps, "PARTITIONER") && !mentions(&steps, "--history"));
+            }
+        }
+    }
+    Ok(())
+}

@@ -14,7 +14,7 @@ use super::fault_period::FaultPeriod;
 use super::procedure::{TopicMigration, in_place_steps};
 use super::producer_changes::{self, OldCountCause, ProducerClue};
 use super::remedies::{Remedy, distinct_faults, remedy_for};
-use super::repair::{CHOOSE_PARTITIONER, Repair, basic_migration};
+use super::repair::{CHOOSE_PARTITIONER, Repair, basic_migration, choose_unknown_partitioner};
 use super::{Advice, target};
 use crate::clients::Fix;
 use crate::defaults;
@@ -308,10 +308,7 @@ impl Advisor<'_> {
         }
 
         let text = match self.target_or_default() {
-            None => format!(
-                "{CHOOSE_PARTITIONER} If a producer deliberately keeps related keys together, such \
-                 as those of one tenant, choose its partitioner."
-            ),
+            None => choose_unknown_partitioner().text,
             Some(target) if clues.iter().any(ProducerClue::may_be_intentional) => format!(
                 "Find out whether a producer deliberately keeps related keys together, such as \
                  those of one tenant. If one does, use its partitioner instead of {} in all steps.",

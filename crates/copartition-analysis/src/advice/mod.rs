@@ -40,8 +40,8 @@ pub(crate) use self::procedure::{
     CONSUMER_SETTING_NOTE, NEEDS_NEW_TOPIC, TopicMigration, in_place_steps,
 };
 pub(crate) use self::producer_changes::stale_count_hint;
-pub(crate) use self::repair::MIGRATION_NOTE;
 use self::repair::Repair;
+pub(crate) use self::repair::{MIGRATION_NOTE, choose_unknown_partitioner};
 pub(crate) use self::report::{EXACT_KEYS_HINT, describe_notices};
 use crate::clients::Fix;
 use crate::health::{FindingKind, Health};

@@ -8,6 +8,15 @@ use crate::report::{InputContext, Instruction, SuggestedCommand, shell_quote};
 pub(super) const CHOOSE_PARTITIONER: &str =
     "Choose one PARTITIONER for all producers (`copartition clients` lists them).";
 
+/// Returns the step before the copy of a topic whose partitioner is not known. The copy would
+/// scatter the keys that a custom partitioner keeps together.
+pub(crate) fn choose_unknown_partitioner() -> Instruction {
+    Instruction::new(format!(
+        "{CHOOSE_PARTITIONER} If a producer deliberately keeps related keys together, such as \
+         those of one tenant, choose its partitioner."
+    ))
+}
+
 /// The note below the steps of a migration.
 pub(crate) const MIGRATION_NOTE: &str = "prepare the changes before you stop the producers. \
     docs/tasks/new-topic.md covers Kafka Streams, consumer lag, ACLs, schemas and rollback";

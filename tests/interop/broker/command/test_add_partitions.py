@@ -121,3 +121,22 @@ def test_the_last_step_passes_until_a_producer_uses_the_old_count(
 
     shop.send(topic, KEYS, more=lambda at: {"partition": old_partitions[KEYS[at].encode()]})
     staged.run(*arguments, exits=1)
+
+
+def test_the_last_step_asks_for_a_partitioner_that_the_records_do_not_show(broker):
+    shop, topic = Shop(broker.bootstrap_servers), f"checked-{uuid.uuid4().hex}"
+    shop.create(topic, partitions=1)
+    shop.send(topic, KEYS, LIBRDKAFKA, more=lambda _: {"timestamp": int(time.time() - 3600) * 1000})
+    check = printed_check(shop, topic, "--to", NEW_COUNT)
+
+    shop.grow(topic, NEW_COUNT)
+    started = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+    arguments = shlex.split(check.replace("PARTITIONER", "librdkafka").replace("TIME", started))
+    own_code = ("split-keys", "--since", started, "-b", shop.servers, "-t", topic)
+    shop.send(topic, KEYS, LIBRDKAFKA)
+    staged.run(*arguments)
+    staged.run(*own_code)
+
+    shop.send(topic, KEYS, more=lambda _: {"partition": 0})
+    staged.run(*arguments, exits=1)
+    staged.run(*own_code, exits=1)

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::partitioning::Partitioning;
 use crate::advice::{
     CONSUMER_SETTING_NOTE, MIGRATION_NOTE, NEEDS_NEW_TOPIC, PartitionReduction, TopicMigration,
-    in_place_steps, key_field,
+    choose_unknown_partitioner, in_place_steps, key_field,
 };
 use crate::clients::OTHER_TOPICS_WARNING;
 use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
@@ -33,17 +33,21 @@ pub struct Checklist {
 #[derive(Clone, Debug)]
 enum Procedure {
     Migration(Box<TopicMigration>),
-    InPlace(Box<InPlaceChange>),
+    InPlace(Box<Change>),
 }
 
-/// A change of an existing topic, which leaves its old records where they are.
+/// The change that `plan` examines, and what is known about the topic before it.
 #[derive(Clone, Debug)]
-struct InPlaceChange {
-    from: Partitioning,
-    to: Partitioning,
+pub(super) struct Change {
+    pub(super) from: Partitioning,
+    pub(super) to: Partitioning,
+    /// Whether the partitioner of `from` is only a guess, which the steps must not rely on.
+    pub(super) is_old_partitioner_guessed: bool,
+    /// Whether the user named the partitioner of `to`. Otherwise it is that of `from`.
+    pub(super) is_new_partitioner_named: bool,
     /// The partition counts before today's that placed records, in ascending order. It is `None` if
     /// the partitioner does not explain all records with the counts that are known.
-    earlier_counts: Option<Vec<u32>>,
+    pub(super) earlier_counts: Option<Vec<u32>>,
 }
 
 impl Checklist {
@@ -63,7 +67,7 @@ impl Checklist {
     pub(super) fn set_context(&mut self, context: &InputContext) {
         self.instructions = match &self.procedure {
             Procedure::Migration(migration) => migration.steps(context),
-            Procedure::InPlace(change) => change.steps(context.key_origin),
+            Procedure::InPlace(change) => change.in_place_steps(context.key_origin),
         };
         // The plain steps name no cluster, so they get no login either.
         self.steps = self.instructions.iter().map(format_step).collect();
@@ -84,61 +88,72 @@ fn format_step(Instruction { text, command, .. }: &Instruction) -> String {
 /// The migration to a new topic comes first, because it is safe even for a user who reads no
 /// further. It is the only checklist if the partition count shrinks, which Kafka cannot do in
 /// place.
-pub(super) fn build_checklists(
-    from: Partitioning,
-    to: Partitioning,
-    is_compacted: Option<bool>,
-    earlier_counts: Option<Vec<u32>>,
-) -> Vec<Checklist> {
-    let migration = Procedure::Migration(Box::new(build_migration(from, to, is_compacted)));
-    if to.partition_count < from.partition_count {
+pub(super) fn build_checklists(change: Change, is_compacted: Option<bool>) -> Vec<Checklist> {
+    let migration = Procedure::Migration(Box::new(change.to_migration(is_compacted)));
+    if change.to.partition_count < change.from.partition_count {
         return vec![Checklist::new("Any topic", migration)];
     }
-    let in_place = Procedure::InPlace(Box::new(InPlaceChange { from, to, earlier_counts }));
     vec![
         Checklist::new(&format!("A topic that is compacted, {NEEDS_NEW_TOPIC}"), migration),
-        Checklist::new("Any other topic", in_place),
+        Checklist::new("Any other topic", Procedure::InPlace(Box::new(change))),
     ]
 }
 
-/// Returns the migration to a new topic, with which no record stays on its old partition.
-fn build_migration(
-    from: Partitioning,
-    to: Partitioning,
-    is_compacted: Option<bool>,
-) -> TopicMigration {
-    let partitioner = to.partitioner().name();
-    TopicMigration {
-        partitioner: Some(partitioner),
-        partition_count: to.partition_count.get(),
-        reduction: PartitionReduction::new(from.partition_count.get(), to.partition_count.get()),
-        is_compacted,
-        preparations: vec![
-            Instruction::new(
-                "Start these steps for each joined topic too, unless it already has the same \
-                 partitioner and partition count as NEW.",
-            ),
-            Instruction::new(
-                "Prepare each Kafka Streams application: it needs a new application.id and \
-                 isolation.level=read_committed, and will emit all its results again.",
-            ),
-        ],
-        producer_changes: vec![build_producer_step(from, to)],
-        final_check: format!("verify -P {}", shell_quote(partitioner)),
-        ..TopicMigration::default()
+impl Change {
+    /// Returns the partitioner after the change, or `None` if it is only a guess.
+    fn target(&self) -> Option<&'static str> {
+        let is_known = self.is_new_partitioner_named || !self.is_old_partitioner_guessed;
+        is_known.then(|| self.to.partitioner().name())
     }
-}
 
-impl InPlaceChange {
-    /// Returns the steps of the change, which end with a check of the topic.
-    fn steps(&self, origin: KeyOrigin) -> Vec<Instruction> {
+    /// Returns the shell-quoted name of the partitioner after the change, or a placeholder.
+    fn target_name(&self) -> String {
+        self.target().map_or("PARTITIONER".into(), shell_quote)
+    }
+
+    /// Returns whether the producers may need another partitioner than they have now.
+    fn may_change_rule(&self) -> bool {
+        if self.is_old_partitioner_guessed {
+            return self.is_new_partitioner_named;
+        }
+        !self.from.has_same_rule(self.to)
+    }
+
+    /// Returns the migration to a new topic, with which no record stays on its old partition.
+    fn to_migration(&self, is_compacted: Option<bool>) -> TopicMigration {
+        let (old_count, new_count) = (self.from.partition_count, self.to.partition_count);
+        TopicMigration {
+            partitioner: self.target(),
+            partition_count: new_count.get(),
+            reduction: PartitionReduction::new(old_count.get(), new_count.get()),
+            is_compacted,
+            decisions: Vec::from_iter(self.target().is_none().then(choose_unknown_partitioner)),
+            preparations: vec![
+                Instruction::new(
+                    "Start these steps for each joined topic too, unless it already has the same \
+                     partitioner and partition count as NEW.",
+                ),
+                Instruction::new(
+                    "Prepare each Kafka Streams application: it needs a new application.id and \
+                     isolation.level=read_committed, and will emit all its results again.",
+                ),
+            ],
+            producer_changes: vec![self.producer_step()],
+            final_check: format!("verify -P {}", self.target_name()),
+            ..TopicMigration::default()
+        }
+    }
+
+    /// Returns the steps that change the existing topic, and then check it. Its old records stay
+    /// where they are.
+    fn in_place_steps(&self, origin: KeyOrigin) -> Vec<Instruction> {
         let Self { from, to, .. } = *self;
         let mut changes = Vec::new();
         if from.partition_count != to.partition_count {
             changes.push(Instruction::new(format!(
-            "Set auto.offset.reset=earliest in the consumers, or they miss the first records of \
-             the new partitions. {CONSUMER_SETTING_NOTE}"
-        )));
+                "Set auto.offset.reset=earliest in the consumers, or they miss the first records \
+                 of the new partitions. {CONSUMER_SETTING_NOTE}"
+            )));
             let command = format!(
                 "kafka-topics.sh --bootstrap-server BROKER --alter --topic TOPIC --partitions {}",
                 to.partition_count.get()
@@ -149,10 +164,9 @@ impl InPlaceChange {
             );
         }
         if origin == KeyOrigin::OtherField {
-            let partitioner = shell_quote(to.partitioner().name());
-            changes.push(key_field::producer_step(&partitioner, to.partition_count.get()));
-        } else if !from.has_same_rule(to) {
-            changes.push(build_producer_step(from, to));
+            changes.push(key_field::producer_step(&self.target_name(), to.partition_count.get()));
+        } else if self.may_change_rule() {
+            changes.push(self.producer_step());
         }
 
         let mut steps = Vec::from_iter(key_field::condition_step(origin));
@@ -161,22 +175,30 @@ impl InPlaceChange {
         steps
     }
 
-    /// Returns the step that checks the topic. It checks the old records too, if the new
-    /// partitioner explains all of them.
+    /// Returns the step that checks the topic after a change in place. It checks the old records
+    /// too, if the new partitioner explains all of them.
     fn check_step(&self, origin: KeyOrigin) -> Instruction {
-        const TEXT: &str = "Check the topic after every producer and periodic job has written to it. \
-        TIME is the time of the change, such as 2026-12-18T17:00:00Z.";
-
-        let Self { from, to, earlier_counts } = self;
-        let verify = format!("verify -P {}", shell_quote(to.partitioner().name()));
+        let Self { from, to, earlier_counts, .. } = self;
+        let mut text = String::from(
+            "Check the topic after every producer and periodic job has written to it. TIME is the \
+             time of the change, such as 2026-12-18T17:00:00Z.",
+        );
+        let verify = format!("verify -P {}", self.target_name());
         if origin == KeyOrigin::OtherField {
-            return Instruction::new(format!(
-                "{TEXT} Dump it, and run {verify} --since TIME with the same --key-field."
-            ));
+            text += &format!(" Dump it, and run {verify} --since TIME with the same --key-field.");
         }
-        let keeps_partitioner = from.partitioner().name() == to.partitioner().name();
+        if self.target().is_none() {
+            text += " PARTITIONER is the one that the producers use (`copartition clients` lists \
+                     them). If it is their own code, run split-keys --since TIME instead.";
+        }
+        if origin == KeyOrigin::OtherField {
+            return Instruction::new(text);
+        }
+
+        let keeps_partitioner = !self.is_old_partitioner_guessed
+            && from.partitioner().name() == to.partitioner().name();
         let (true, Some(earlier_counts)) = (keeps_partitioner, earlier_counts) else {
-            return Instruction::new(TEXT)
+            return Instruction::new(text)
                 .with_command(SuggestedCommand::OnLiveTopic(format!("{verify} --since TIME")));
         };
 
@@ -185,21 +207,23 @@ impl InPlaceChange {
             command += &format!("{count},");
         }
         command += &format!("{}@TIME", to.partition_count.get());
-        Instruction::new(format!("{TEXT} --history must list every count that the topic has had."))
+        Instruction::new(format!("{text} --history must list every count that the topic has had."))
             .with_command(SuggestedCommand::OnLiveTopic(command))
     }
-}
 
-/// Returns the step that makes all producers use the partitioner of `to`. Its command names the
-/// current client if that client is known and has to change.
-fn build_producer_step(from: Partitioning, to: Partitioning) -> Instruction {
-    let client = match from.resolved.client {
-        Some(client) if !from.has_same_rule(to) => client.full_name(),
-        _ => "CLIENT".into(),
-    };
-    let target = shell_quote(to.partitioner().name());
-    Instruction::new(format!(
-        "Make all producers match {target}, including idle jobs. {OTHER_TOPICS_WARNING}"
-    ))
-    .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {target}")))
+    /// Returns the step that makes all producers use the new partitioner. Its command names the
+    /// current client if that client is known and has to change.
+    fn producer_step(&self) -> Instruction {
+        let client = match self.from.resolved.client {
+            Some(client) if !self.is_old_partitioner_guessed && self.may_change_rule() => {
+                client.full_name()
+            }
+            _ => "CLIENT".into(),
+        };
+        let target = self.target_name();
+        Instruction::new(format!(
+            "Make all producers match {target}, including idle jobs. {OTHER_TOPICS_WARNING}"
+        ))
+        .with_command(SuggestedCommand::WithoutInput(format!("settings {client} --like {target}")))
+    }
 }

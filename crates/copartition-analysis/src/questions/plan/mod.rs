@@ -118,7 +118,7 @@ impl PlanOptions {
         // Calling `finish` would link the code that analyzes records into the small WebAssembly
         // module.
         let PlanAnalysis { options, counter } = self.start(partitions)?;
-        Ok(counter.to_expected_plan(&options.key_display, Some(Vec::new())))
+        Ok(counter.to_expected_plan(&options.key_display))
     }
 }
 
