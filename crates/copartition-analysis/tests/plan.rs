@@ -846,7 +846,7 @@ fn the_steps_name_only_a_partitioner_that_the_user_or_the_records_name() -> Test
         ("own code", (0..600).map(|id| (id.to_string(), id % 6)).collect(), 6, false),
     ] {
         let inferred = steps_for_records(&records, count, PlanOptions::default())?;
-        assert_eq!(mentions(&inferred[0], "Choose one PARTITIONER"), !is_shown, "{topic}");
+        assert_eq!(mentions(&inferred.concat(), "Choose one PARTITIONER"), !is_shown, "{topic}");
         for steps in &inferred {
             let check = if is_shown { "verify -P librdkafka" } else { "verify -P PARTITIONER" };
             assert!(mentions(steps, check) && !mentions(steps, "java"), "{topic}: {steps:?}");
@@ -868,6 +868,42 @@ fn the_steps_name_only_a_partitioner_that_the_user_or_the_records_name() -> Test
                 assert!(!mentions(&steps, "PARTITIONER") && !mentions(&steps, "--history"));
             }
         }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_default_is_refuted_if_only_another_rule_explains_every_record() -> TestResult {
+    let place = |name: &str, key: &str| -> TestResult<String> {
+        let Partitioning { resolved, partition_count } = partitioning(name, 6)?;
+        let partition = resolved.partitioner.partition(Some(key.as_bytes()), partition_count)?;
+        Ok(format!("{key},{}\n", partition.ok_or("the key has no partition")?))
+    };
+    // Java explains most records of librdkafka's two keys, because they agree on the busy one.
+    let mut keys = (0..100).map(|number| format!("user-{number}"));
+    let shared = keys.find(|key| place("java", key).ok() == place("librdkafka", key).ok());
+    let busy = place("librdkafka", &shared.ok_or("the clients never agree")?)?.repeat(9);
+    let [java, librdkafka] = [place("java", "user-3")?, place("librdkafka", "user-3")?];
+
+    // Java wrote this topic, although a heartbeat on every partition hides that from the inference.
+    let mut heartbeats = (0..6).map(|at| format!("ping,{at}\n")).collect::<String>().repeat(88);
+    for number in 0..500 {
+        heartbeats += &place("java", &format!("user-{number}"))?;
+    }
+
+    for (topic, rows, partitioner, expected) in [
+        ("java", format!("{busy}{java}"), None, Status::Passed),
+        ("librdkafka", format!("{busy}{librdkafka}"), None, Status::Unknown),
+        ("named", format!("{busy}{librdkafka}"), Some(resolve("java")?), Status::Passed),
+        ("heartbeats", heartbeats, None, Status::Passed),
+    ] {
+        let to_partitions = PartitionCount::new(12);
+        let options = PlanOptions { partitioner, to_partitions, ..PlanOptions::default() };
+        let mut analysis = options.start(PartitionCount::try_from(6)?)?;
+        let input = Box::new(std::io::Cursor::new(format!("key,partition\n{rows}")));
+        let mut source = open(InputFormat::Csv, "in", input, &ReadOptions::default())?;
+        analysis.read_source(source.as_mut())?;
+        assert_eq!(analysis.finish()?.status(), expected, "{topic}");
     }
     Ok(())
 }

@@ -93,3 +93,23 @@ fn compare_states_the_condition_beside_its_advice() {
         assert_eq!(report.contains("a setting helps only if"), is_stated, "{report}");
     }
 }
+
+#[test]
+fn the_last_step_of_a_plan_checks_a_dump_by_the_same_field() {
+    let run = |line: &str, partition: u32| {
+        let fields = r#""topic":"t","offset":1,"ts":1790000000000,"key":"o""#;
+        let payload = r#""payload":"{\"c\":\"user-3\"}""#;
+        let dump = format!("{{\"partition\":{partition},{fields},{payload}}}\n");
+        let line = format!("{line} - --key-field payload.c");
+        transcript::run(&mut copartition(&line.split(' ').collect::<Vec<_>>()), &dump)
+    };
+    let plan = String::from_utf8(run("plan -n 3 --to 6 --details", 2).stdout).unwrap();
+    let plan = plan.split_whitespace().collect::<Vec<_>>().join(" ");
+    let step = "run verify -P java --since TIME with the same --key-field, and with the dump's \
+                --timestamp-field.";
+    assert!(plan.contains(step), "{plan}");
+
+    // Java puts `user-3` on partition 5 of 6, and on partition 2 of 3.
+    let check = "verify -P java --since 2026-01-01T00:00:00Z --timestamp-field ts -n 6";
+    assert_eq!([5, 2].map(|partition| run(check, partition).status.code()), [Some(0), Some(1)]);
+}

@@ -185,11 +185,15 @@ impl Change {
         );
         let verify = format!("verify -P {}", self.target_name());
         if origin == KeyOrigin::OtherField {
-            text += &format!(" Dump it, and run {verify} --since TIME with the same --key-field.");
+            text += &format!(
+                " Dump it, and run {verify} --since TIME with the same --key-field, and with the \
+                 dump's --timestamp-field."
+            );
         }
         if self.target().is_none() {
             text += " PARTITIONER is the one that the producers use (`copartition clients` lists \
-                     them). If it is their own code, run split-keys --since TIME instead.";
+                     them). If it is their own code, run split-keys --since TIME instead, which \
+                     checks only that they agree.";
         }
         if origin == KeyOrigin::OtherField {
             return Instruction::new(text);

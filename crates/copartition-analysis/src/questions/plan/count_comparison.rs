@@ -97,7 +97,7 @@ fn format_headline(totals: &PlanTotals) -> String {
     if counts.keys == 0 {
         return "cannot tell which keys move, because the input has none".into();
     }
-    if counts.is_mostly_unexplained {
+    if counts.is_unexplained {
         return totals.sentence.clone();
     }
 

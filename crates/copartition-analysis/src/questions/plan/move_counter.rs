@@ -350,6 +350,14 @@ impl MoveCounter {
         inference.components.iter().filter(is_explained).map(|component| component.share).sum()
     }
 
+    /// Returns whether something explains every record, but was not adopted as the current
+    /// partitioner: a rule on too few keys, or a custom formula.
+    pub(super) fn has_undetected_exact_fit(&self) -> bool {
+        let verdict = self.inference.as_ref().map(|inference| inference.verdict);
+        self.partitioner_origin == PartitionerOrigin::Given
+            && matches!(verdict, Some(Verdict::TooFew | Verdict::ByHand))
+    }
+
     /// Returns the partition counts before today's that the records show, in ascending order.
     /// Returns `None` if the current partitioner leaves a record unexplained even with these.
     pub(super) fn find_earlier_counts(&self) -> Option<Vec<u32>> {

@@ -110,7 +110,7 @@ impl PlanTotals {
     /// outcome of a change, so it never fails the check.
     pub(super) fn status(&self) -> Status {
         match &self.counted {
-            Some(counts) if counts.keys == 0 || counts.is_mostly_unexplained => Status::Unknown,
+            Some(counts) if counts.keys == 0 || counts.is_unexplained => Status::Unknown,
             _ => Status::Passed,
         }
     }
@@ -236,12 +236,12 @@ impl PlanTotals {
 
         // In the first two cases, the headline already gives the number of misplaced records.
         let is_inferred = *partitioner_origin != PartitionerOrigin::Given;
-        let fact = if counts.is_mostly_unexplained && !is_inferred {
+        let fact = if counts.is_unexplained && !is_inferred {
             let text = format!(
                 "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
             );
             ("why", text)
-        } else if counts.is_mostly_unexplained || counts.moved_keys == 0 {
+        } else if counts.is_unexplained || counts.moved_keys == 0 {
             ("why", REASON.into())
         } else {
             let misplaced = counts.describe_misplaced(from.partitioner);
@@ -423,7 +423,7 @@ pub(super) fn format_headline(
     if keys == 0 {
         return format!("cannot tell which keys move, because the input has none; {expected}");
     }
-    if counts.is_mostly_unexplained {
+    if counts.is_unexplained {
         return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
     }
     let sample_note = if sampled { " in a sample" } else { "" };

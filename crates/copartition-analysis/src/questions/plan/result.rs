@@ -136,9 +136,10 @@ pub struct PlanCounts {
     #[serde(skip)]
     pub(super) keyed_records: u64,
     /// Whether more than half of the keyed records are misplaced, even with earlier partition
-    /// counts. Another partitioner then wrote the topic, so the moved keys are meaningless.
+    /// counts. One is enough if the partitioner is only the default, and another rule explains all.
+    /// Another partitioner then wrote the topic, so the moved keys are meaningless.
     #[serde(skip)]
-    pub(super) is_mostly_unexplained: bool,
+    pub(super) is_unexplained: bool,
 }
 
 /// Where records with a null key, or with an empty key, go before and after the change.
