@@ -136,8 +136,8 @@ pub struct PlanCounts {
     #[serde(skip)]
     pub(super) keyed_records: u64,
     /// Whether more than half of the keyed records are misplaced, even with earlier partition
-    /// counts. One is enough if the partitioner is only the default, and another rule explains all.
-    /// Another partitioner then wrote the topic, so the moved keys are meaningless.
+    /// counts. One misplaced record is enough if the partitioner is only the default, and another
+    /// rule or a formula explains every record. In both cases the moved keys are meaningless.
     #[serde(skip)]
     pub(super) is_unexplained: bool,
 }
