@@ -6,7 +6,8 @@
 mod frameworks;
 mod programs;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::thread;
 
 use serde_json::{Value, json};
 
@@ -18,6 +19,18 @@ use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
 use crate::{cli, go, maven, python, tools};
+
+/// The directory of all tests of this suite.
+const ALL_TESTS: &str = "tests/interop/broker";
+
+/// About half of the tests, by their duration. They run beside the others, on brokers of their own,
+/// because a test spends most of its time waiting for Kafka.
+const CONCURRENT_TESTS: [&str; 2] =
+    ["tests/interop/broker/command", "tests/interop/broker/copying"];
+
+/// The tests of [`BROKER_SCRIPT`]. They watch the directory of all running brokers, so no other test
+/// may start a broker meanwhile.
+const SCRIPT_TESTS: &str = "tests/interop/broker/test_kafka_broker.py";
 
 /// The tests that also run on kafka-python 2.
 const KAFKA_PYTHON_TESTS: &str = "tests/interop/broker/plain_clients/test_kafka_python.py";
@@ -52,24 +65,37 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     };
     let oldest_clients =
         Requirements::tool_group("broker").with(ToolVersions::load()?.python.oldest_clients);
-    let environments = [
-        ("kafka-python", with_kafka_python("kafka-python")?, "tests/interop/broker"),
-        ("kafka-python@2", with_kafka_python("kafka-python@2")?, KAFKA_PYTHON_TESTS),
-        ("oldest-clients", oldest_clients, RECIPE_TESTS),
-    ];
-
-    let mut passed = failures.record(cli::test_live_topic_units(workspace)).unwrap_or(0);
-    for (name, requirements, tests) in environments {
+    let install = |name: &str, requirements: &Requirements| -> Result<PathBuf> {
         let directory = format!("tools/broker-{name}");
-        let python = virtualenv::create(workspace, &directory, &interpreter, &requirements)?;
+        let python = virtualenv::create(workspace, &directory, &interpreter, requirements)?;
         python::install_wheel(workspace, &python)?;
+        Ok(python)
+    };
+    let newest = install("kafka-python", &with_kafka_python("kafka-python")?)?;
+    let previous = install("kafka-python@2", &with_kafka_python("kafka-python@2")?)?;
+    let oldest = install("oldest-clients", &oldest_clients)?;
 
-        let mut pytest = workspace.command(&python);
+    let run_pytest = |python: &Path, arguments: &[&str]| {
+        let mut pytest = workspace.command(python);
         pytest.args(["-P", "-m", "pytest", "-p", "no:cacheprovider", TIMEOUT_OPTION]);
-        pytest.args(["-c", "tests/interop/broker/pytest.ini", tests]);
-        pytest.env("COPARTITION_ALL", all.to_string());
-        passed += failures.record(run_tests(&mut pytest)).unwrap_or(0);
+        pytest.args(["-c", "tests/interop/broker/pytest.ini"]).args(arguments);
+        run_tests(pytest.env("COPARTITION_ALL", all.to_string()))
+    };
+    let mut other_tests = vec![ALL_TESTS];
+    for path in CONCURRENT_TESTS.into_iter().chain([SCRIPT_TESTS]) {
+        other_tests.extend(["--ignore", path]);
     }
+
+    let mut results = vec![cli::test_live_topic_units(workspace)];
+    thread::scope(|threads| {
+        let concurrent = threads.spawn(|| run_pytest(&newest, &CONCURRENT_TESTS));
+        results.push(run_pytest(&newest, &other_tests));
+        results.push(concurrent.join().unwrap_or_else(|_| Err("a thread panicked".into())));
+    });
+    results.push(run_pytest(&newest, &[SCRIPT_TESTS]));
+    results.push(run_pytest(&previous, &[KAFKA_PYTHON_TESTS]));
+    results.push(run_pytest(&oldest, &[RECIPE_TESTS]));
+    let passed = results.into_iter().filter_map(|result| failures.record(result)).sum();
 
     // A tool that is not installed is noted in the suite's report instead of failing the suite. Any
     // other failure is returned.

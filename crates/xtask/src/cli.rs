@@ -50,6 +50,8 @@ pub fn stage_with_kafka(workspace: &Workspace) -> Result {
 pub fn test_live_topic_units(workspace: &Workspace) -> Result<usize> {
     let mut cargo = workspace.cargo();
     cargo.args(["test", "--lib", "--package=copartition-cli", "--package=copartition-input"]);
+    // With these options, the tests use the crates that were compiled for the staged CLI.
+    cargo.args(["--package=workspace-hack", "--features=copartition-analysis/schema"]);
     run_tests(cargo.args(kafka_options(workspace)?).args(["--", "topic::", "watch::"]))
 }
 
