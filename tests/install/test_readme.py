@@ -1,4 +1,4 @@
-"""The README's three installs and the recipe for a container, really compiled and optimized."""
+"""The README's three installs and the recipe for a container, really compiled."""
 
 import json
 import os
@@ -6,6 +6,7 @@ import platform
 import re
 import shlex
 import sys
+import tomllib
 from pathlib import Path
 
 import pytest
@@ -54,20 +55,40 @@ def programs(user):
     return programs
 
 
-def test_pip_install(user, repository, programs):
+@pytest.fixture(params=["unoptimized", pytest.param("optimized", marks=pytest.mark.slow)])
+def is_optimized(request, repository):
+    """Whether the clone is compiled as for users, which takes minutes longer."""
+    if request.param == "optimized":
+        yield True
+        return
+
+    # Cargo prefers the configuration in a parent directory to the profile in the manifest.
+    profile = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))["profile"]["published"]
+    lines = ["[profile.published]", "opt-level = 0", 'lto = "off"']
+    lines += [f"package.{name}.opt-level = 0" for name in profile["package"]]
+    config = repository.parent / ".cargo/config.toml"
+    config.parent.mkdir(exist_ok=True)
+    config.write_text("\n".join(lines))
+    yield False
+    config.unlink()
+
+
+def test_pip_install(user, repository, programs, is_optimized):
     run_as_shown(user, repository, "pip install")
     equals_kafka_python(user, "Python", programs / "python", "test_ways")
     [module] = programs.parent.glob("lib/*/site-packages/copartition/*.so")
-    has_not_grown(module, "pip")
+    if is_optimized:
+        has_not_grown(module, "pip")
 
 
 @pytest.mark.usefixtures("node_project")
-def test_npm_install(user, repository):
+def test_npm_install(user, repository, is_optimized):
     use_npm(user, max(NPM))
     run_as_shown(user, repository, "tarball=")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
     [module] = (user.folder / "node_modules/copartition").resolve().rglob("copartition.node")
-    has_not_grown(module, "npm")
+    if is_optimized:
+        has_not_grown(module, "npm")
 
 
 def run_dockerfile(user, repository, image, *programs):

@@ -18,7 +18,8 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
 ];
 
 /// Runs `tests/install`, and returns how many tests passed. Without `all`, only the installation
-/// commands from the README really compile the Rust code.
+/// commands from the README really compile the Rust code, and those for pip and npm do not
+/// optimize it.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     npm::install_tools(workspace, "package-managers")?;
     let kafka_python = ClientList::read(workspace)?.pip_requirement("kafka-python")?;

@@ -64,7 +64,8 @@ const EMULATED_TARGETS: [EmulatedTarget; 2] = [
 const LIBRARY_CRATES: [&str; 2] = ["copartition", "copartition-capi"];
 
 /// The ignored tests of `copartition-analysis` that are too slow even for `--full`.
-const STATISTICAL_TESTS: [&str; 6] = [
+const STATISTICAL_TESTS: [&str; 7] = [
+    "::with_200000_keys",
     "::with_2_million_keys",
     "choose_key::a_million_events_have_the_same_answer_as_a_few_thousand",
     "identify::a_verdict_is_wrong_no_more_often_than_the_chance_that_it_states",

@@ -1,8 +1,8 @@
 //! Compares the results for topics whose keys do not fit in memory with a brute-force count.
 //!
-//! Each scenario runs with 6,000 keys and little memory. `--full` repeats it with 200,000 keys, and
-//! with 250,000 keys and default options. `--all` adds 2 million keys with default options, which
-//! even `split-keys` cannot store. `SEED=7` draws other topics.
+//! Each scenario runs with 6,000 keys and little memory. `--full` repeats it with 250,000 keys and
+//! default options. `--all` adds 200,000 keys with little memory, and 2 million keys with default
+//! options, which even `split-keys` cannot store. `SEED=7` draws other topics.
 
 mod dead_letters;
 mod escapes;
@@ -45,7 +45,7 @@ macro_rules! test_at_each_scale {
             }
 
             #[test]
-            #[ignore = "is slow: `cargo xtask test --full` runs it"]
+            #[ignore = "is slow: `cargo xtask test --all` runs it"]
             fn with_200000_keys() -> TestResult {
                 $module::$scenario(LARGE)
             }
