@@ -8,6 +8,7 @@
 //! - [`raw`] has fast paths for the calls that are made for every record.
 //! - [`convert`] converts single values and errors.
 //! - [`columns`] processes batches of keys: lists, NumPy arrays and Arrow columns.
+//! - [`fork_safety`] initializes caches so that a forked process cannot hang.
 //! - `analysis`, behind the cargo feature of that name, has the topic analysis functions.
 //!
 //! The Node.js binding has the same directory layout.
@@ -22,6 +23,7 @@ mod analysis;
 mod columns;
 mod convert;
 mod exports;
+mod fork_safety;
 mod raw;
 
 #[cfg(feature = "workspace-hack")]
@@ -103,6 +105,8 @@ mod _native {
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::convert::error::set_default_codes(module.py())?;
+        crate::convert::draw::import_random(module.py())?;
+        crate::fork_safety::initialize_pyo3(module.py())?;
         // SAFETY: `install` needs this module's functions to be those that pyo3
         // generated. This is the module's initializer, and nothing has replaced them yet.
         unsafe { crate::raw::fast_path::install(module) }

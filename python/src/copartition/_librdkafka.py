@@ -23,6 +23,9 @@ from copartition._confluent_conf import STICKY_LINGER_SETTING, read_sticky_linge
 from copartition._native import DropIn, Error, LibrdkafkaPlugin
 
 _PLUGINS_SETTING = "plugin.library.paths"
+# The first call imports a module, so it must not happen while a producer is created: a child
+# process that is forked during an import hangs in the same import.
+_PLUGIN_FACTORY = LibrdkafkaPlugin.factory()
 _HINT = (
     "use confluent-kafka's own wheel and no other librdkafka, or give a confluent_kafka.Producer "
     "the partition of each serialized key from copartition.partition(...), with -1 instead of None"
@@ -80,12 +83,11 @@ class Partitioning:
                 failures.append(error)
             return self._plugin
 
-        factory = LibrdkafkaPlugin.factory()
-        token = factory.set(create_plugin)
+        token = _PLUGIN_FACTORY.set(create_plugin)
         try:
             yield conf
         finally:
-            factory.reset(token)
+            _PLUGIN_FACTORY.reset(token)
         if failures:
             raise failures.pop()
         if self._plugin is None:

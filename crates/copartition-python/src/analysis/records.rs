@@ -33,8 +33,6 @@ const WEIGHTS_SUFFIX: &str = ". If the numbers are counts, such as counts = seri
 
 /// The columns of a topic's records and the format of its keys, extracted from a Python dict with
 /// these field names. A column that the user did not pass is `None`.
-#[derive(FromPyObject)]
-#[pyo3(from_item_all)]
 pub(crate) struct RecordColumns {
     keys: Py<PyAny>,
     observed: Option<Py<PyAny>>,
@@ -44,6 +42,28 @@ pub(crate) struct RecordColumns {
     offsets: Option<Py<PyAny>>,
     timestamps: Option<Py<PyAny>>,
     tombstones: Option<Py<PyAny>>,
+}
+
+// The derived implementation would use pyo3's `intern!`: see `fork_safety.rs`.
+impl FromPyObject<'_, '_> for RecordColumns {
+    type Error = PyErr;
+
+    fn extract(columns: Borrowed<'_, '_, PyAny>) -> PyResult<Self> {
+        let get_optional = |name: &str| -> PyResult<_> {
+            let column = columns.get_item(name)?;
+            Ok((!column.is_none()).then(|| column.unbind()))
+        };
+        Ok(Self {
+            keys: columns.get_item("keys")?.unbind(),
+            observed: get_optional("observed")?,
+            key_format: get_optional("key_format")?,
+            weights: get_optional("weights")?,
+            labels: get_optional("labels")?,
+            offsets: get_optional("offsets")?,
+            timestamps: get_optional("timestamps")?,
+            tombstones: get_optional("tombstones")?,
+        })
+    }
 }
 
 impl RecordColumns {

@@ -5,7 +5,6 @@
 
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys, Partitioner};
-use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::types::{PyList, PyTuple};
 
@@ -17,6 +16,7 @@ use crate::columns::objects::ObjectSource;
 use crate::convert::error::{attach_and_convert_error, to_py_err};
 use crate::convert::key_format;
 use crate::convert::text::extract_str;
+use crate::fork_safety::intern;
 
 /// A container of keys whose elements have not been read yet.
 pub(crate) struct KeyBatch<'py> {

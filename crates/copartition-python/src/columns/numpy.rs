@@ -10,7 +10,6 @@ use copartition::column::{Integers, KeyStore};
 use copartition::key::KeyFormat;
 use copartition::{Error, Keys};
 use pyo3::buffer::{PyBuffer, PyUntypedBuffer};
-use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::types::PyList;
 
@@ -18,6 +17,7 @@ use crate::columns::objects::ObjectSource;
 use crate::convert::error::to_py_err;
 use crate::convert::hint::FLOAT_COLUMN_HINT;
 use crate::convert::key_format::require_integer_format;
+use crate::fork_safety::{find_module, intern};
 
 /// An object that is known to be a `numpy.ndarray`.
 ///
@@ -60,8 +60,7 @@ impl<'py> NumpyArray<'py> {
     /// This never imports NumPy: if the program has not imported it, no object can be an array.
     pub(crate) fn from_py(object: &Bound<'py, PyAny>) -> PyResult<Option<Self>> {
         let py = object.py();
-        let modules = py.import(intern!(py, "sys"))?.getattr(intern!(py, "modules"))?;
-        let numpy = modules.call_method1(intern!(py, "get"), (intern!(py, "numpy"),))?;
+        let numpy = find_module(intern!(py, "numpy"))?;
         if numpy.is_none() || !object.is_instance(&numpy.getattr(intern!(py, "ndarray"))?)? {
             return Ok(None);
         }

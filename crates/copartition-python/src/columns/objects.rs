@@ -4,11 +4,12 @@
 //! bytes instead of copying them.
 
 use copartition::Error;
+use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::types::{PyBytes, PyIterator, PyList, PyMapping, PyString, PyTuple};
-use pyo3::{ffi, intern};
 
 use crate::convert::error::{key_type_error, type_name};
+use crate::fork_safety::intern;
 
 /// The number of objects in a full block. It is small enough that the keys are still in the CPU
 /// cache when they are hashed.

@@ -6,9 +6,9 @@
 use std::cell::{Cell, RefCell};
 
 use pyo3::prelude::*;
-use pyo3::sync::PyOnceLock;
 
 use crate::convert::integer;
+use crate::fork_safety::OnceValue;
 
 /// The source of random numbers for one call of an assigner.
 ///
@@ -75,7 +75,17 @@ impl<'a, 'py> RandomDraws<'a, 'py> {
 
 /// Returns `random.getrandbits(32)` as a signed integer.
 fn draw_from_random_module(py: Python<'_>) -> PyResult<i32> {
-    static GETRANDBITS: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
-    let bits: u32 = GETRANDBITS.import(py, "random", "getrandbits")?.call1((32,))?.extract()?;
+    let bits: u32 = import_random(py)?.call1((32,))?.extract()?;
     Ok(bits.cast_signed())
+}
+
+/// Returns `random.getrandbits`. The extension module calls this when it is loaded, so that no
+/// assigner [has to import](crate::fork_safety) it.
+pub(crate) fn import_random(py: Python<'_>) -> PyResult<&Bound<'_, PyAny>> {
+    static GETRANDBITS: OnceValue<Py<PyAny>> = OnceValue::new();
+    if let Some(function) = GETRANDBITS.get() {
+        return Ok(function.bind(py));
+    }
+    let function = py.import("random")?.getattr("getrandbits")?;
+    Ok(GETRANDBITS.get_or_init(py, || function.unbind()).bind(py))
 }

@@ -2,6 +2,8 @@
 //!
 //! Every exception that is created here has a `code` attribute, a stable identifier of the error.
 
+#![expect(clippy::disallowed_types, reason = "`set_default_codes` creates both classes at import")]
+
 use copartition::ErrorId;
 use pyo3::exceptions::{PyTypeError, PyValueError};
 use pyo3::prelude::*;

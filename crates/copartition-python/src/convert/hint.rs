@@ -10,6 +10,7 @@ use pyo3::types::{PyDict, PyFloat, PyList, PyTuple};
 use crate::convert::argument::Argument;
 use crate::convert::error::type_name;
 use crate::convert::integer::Integer;
+use crate::fork_safety::find_imported;
 
 const INTEGER_HINT: &str = ": use copartition.key.long(42) for a Java Long, or str(42) for text";
 
@@ -164,7 +165,7 @@ fn is_polars_expression(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     Ok(type_name(value)? == "Expr" && value.get_type().module()?.to_str()?.starts_with("polars."))
 }
 
-/// Returns `isinstance(value, module.class)`, importing the module if necessary.
+/// Returns `isinstance(value, module.class)`, without importing the module.
 fn is_instance(value: &Bound<'_, PyAny>, module: &str, class: &str) -> PyResult<bool> {
-    value.is_instance(&value.py().import(module)?.getattr(class)?)
+    find_imported(value.py(), module, class)?.map_or(Ok(false), |class| value.is_instance(&class))
 }

@@ -5,18 +5,18 @@
 
 use copartition::key::{KeyFormat, KeyInput, KeyValue};
 use copartition::{Error, Partitioner};
+use pyo3::ffi;
 use pyo3::prelude::*;
-use pyo3::sync::PyOnceLock;
-use pyo3::types::{PyBool, PyFloat, PyInt, PyType};
-use pyo3::{ffi, intern};
+use pyo3::types::{PyBool, PyFloat, PyInt};
 
 use crate::convert::error::{input_error, to_py_err};
 use crate::convert::hint::{self, INTEGER_COLUMN_HINT};
 use crate::convert::integer::Integer;
 use crate::convert::text::extract_str;
+use crate::fork_safety::{OnceValue, find_imported, intern};
 
-/// The class `uuid.UUID`, which is imported when the first key needs it.
-static UUID_CLASS: PyOnceLock<Py<PyType>> = PyOnceLock::new();
+/// The class `uuid.UUID`, once [`is_uuid`] has found it.
+static UUID_CLASS: OnceValue<Py<PyAny>> = OnceValue::new();
 
 /// Looks up the key format that the optional `key_format` argument names.
 ///
@@ -139,10 +139,10 @@ pub(crate) fn read_exact_integer(value: Borrowed<'_, '_, PyAny>) -> Option<i64> 
 }
 
 /// Returns the 16 bytes of an object whose type is exactly `uuid.UUID`, once [`is_uuid`] has
-/// imported that class. Its `str()` and `bytes` are written in Python, and take longer than `int`.
+/// found that class. Its `str()` and `bytes` are written in Python, and take longer than `int`.
 fn read_exact_uuid(value: Borrowed<'_, '_, PyAny>) -> Option<[u8; 16]> {
     let py = value.py();
-    if !value.is_exact_instance(UUID_CLASS.get(py)?.bind(py)) {
+    if !value.is_exact_instance(UUID_CLASS.get()?.bind(py)) {
         return None;
     }
     let number = value.getattr(intern!(py, "int")).ok()?;
@@ -181,7 +181,12 @@ pub(crate) fn accepted_types(format: Option<KeyFormat>) -> &'static str {
 
 /// Returns whether an object is a `uuid.UUID`.
 pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
-    value.is_instance(UUID_CLASS.import(value.py(), "uuid", "UUID")?)
+    let py = value.py();
+    if let Some(class) = UUID_CLASS.get() {
+        return value.is_instance(class.bind(py));
+    }
+    let Some(class) = find_imported(py, "uuid", "UUID")? else { return Ok(false) };
+    value.is_instance(UUID_CLASS.get_or_init(py, || class.unbind()).bind(py))
 }
 
 /// Returns the format with which to encode the integer column `name`.

@@ -22,10 +22,10 @@ use std::{mem, ptr, slice};
 use copartition::assign::{STICKY_LINGER_MS, UnassignedTopic, UnassignedTopics};
 use copartition::{Unassigned, librdkafka};
 use pyo3::prelude::*;
-use pyo3::sync::PyOnceLock;
 use pyo3::types::PyType;
 
 use crate::exports::drop_in::{DropIn, now_ms};
+use crate::fork_safety::OnceValue;
 
 /// The partitioner callback of one producer. The producer must keep this object for its lifetime.
 #[pyclass(frozen, module = "copartition._native")]
@@ -55,6 +55,9 @@ impl LibrdkafkaPlugin {
             .collect();
         let config = Config { default: TopicPartitioner::new(default), by_topic, sticky_linger_ms };
 
+        // Start the clock here. librdkafka's threads are not attached, so a fork could interrupt them.
+        now_ms();
+
         let is_reusable =
             |state: &CallbackState| state.config == config && state.api.is_same_library(&api);
         let mut pool = STATE_POOL.lock().unwrap_or_else(PoisonError::into_inner);
@@ -72,20 +75,23 @@ impl LibrdkafkaPlugin {
     /// A thread-local variable would not do, because asyncio tasks create producers concurrently.
     #[classmethod]
     fn factory<'py>(class: &Bound<'py, PyType>) -> PyResult<Bound<'py, PyAny>> {
-        static FACTORY: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
+        static FACTORY: OnceValue<Py<PyAny>> = OnceValue::new();
         let py = class.py();
-        let variable = FACTORY.get_or_try_init(py, || {
-            let module = py.import("contextvars")?;
-            module.call_method1("ContextVar", ("copartition_plugin_factory",)).map(Bound::unbind)
-        })?;
-        Ok(variable.bind(py).clone())
+        if let Some(variable) = FACTORY.get() {
+            return Ok(variable.bind(py).clone());
+        }
+        let module = py.import("contextvars")?;
+        let variable = module.call_method1("ContextVar", ("copartition_plugin_factory",))?;
+        Ok(FACTORY.get_or_init(py, || variable.unbind()).bind(py).clone())
     }
 }
 
 impl Drop for LibrdkafkaPlugin {
     /// Resets the state, and returns it to [`STATE_POOL`].
     fn drop(&mut self) {
-        *self.state.topics.lock().unwrap_or_else(PoisonError::into_inner) = NO_TOPICS;
+        // In a forked child, the lock may belong to a librdkafka thread that no longer exists.
+        let Ok(mut topics) = self.state.topics.try_lock() else { return };
+        *topics = NO_TOPICS;
         STATE_POOL.lock().unwrap_or_else(PoisonError::into_inner).push(self.state);
     }
 }

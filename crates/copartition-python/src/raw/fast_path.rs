@@ -21,15 +21,14 @@ use copartition::key::{KeyFormat, ValueBuffer};
 use copartition::{PartitionCount, Placement, hash};
 use pyo3::exceptions::PyImportError;
 use pyo3::ffi::{self, Py_ssize_t, PyCFunctionFastWithKeywords, PyObject};
-use pyo3::intern;
 use pyo3::prelude::*;
-use pyo3::sync::PyOnceLock;
 use pyo3::types::PyString;
 
 use crate::convert::buffer::copy_builtin_buffer;
 use crate::convert::key::{ExactKey, borrow_exact_key};
 use crate::convert::key_format::read_plain_value;
 use crate::exports::partitioner::Partitioner;
+use crate::fork_safety::{OnceValue, intern};
 use crate::raw::name_cache;
 
 /// The CPython calling convention of both the trampolines and their fallbacks.
@@ -333,7 +332,7 @@ hash_fast_path!(KafkajsLegacyFunction, kafkajs_legacy);
 /// built at run time may not be found, and its call then uses the fallback.
 #[inline]
 fn parameter_position(py: Python<'_>, keyword: *mut PyObject) -> Option<usize> {
-    static NAMES: PyOnceLock<[Py<PyString>; 4]> = PyOnceLock::new();
+    static NAMES: OnceValue<[Py<PyString>; 4]> = OnceValue::new();
 
     let names = NAMES.get_or_init(py, || {
         ["key", "partitions", "partitioner", "key_format"]
@@ -402,7 +401,7 @@ unsafe fn place_key(
 /// `name` must be alive.
 #[inline(always)]
 unsafe fn find_key_format(py: Python<'_>, name: *mut PyObject) -> Option<KeyFormat> {
-    static NAMES: PyOnceLock<[(Py<PyString>, KeyFormat); KeyFormat::ALL.len()]> = PyOnceLock::new();
+    static NAMES: OnceValue<[(Py<PyString>, KeyFormat); KeyFormat::ALL.len()]> = OnceValue::new();
 
     let names = NAMES.get_or_init(py, || {
         KeyFormat::ALL.map(|format| (PyString::intern(py, format.name()).unbind(), format))

@@ -8,14 +8,15 @@
 use std::ffi::c_void;
 
 use pyo3::exceptions::PyTypeError;
+use pyo3::ffi;
 use pyo3::prelude::*;
 use pyo3::types::{PyTuple, PyType};
-use pyo3::{ffi, intern};
 
 use super::c_data::{ArrowArray, ArrowSchema, CData};
 use super::column_type::ColumnType;
 use super::stream::ArrowArrayStream;
 use crate::convert::error::to_py_err;
+use crate::fork_safety::intern;
 
 /// Yields the Arrow arrays that a Python object exports, which all have the same schema.
 pub(crate) struct ArrayReader {
