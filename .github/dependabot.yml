@@ -38,7 +38,7 @@ updates:
 
   # Also compile constraints.txt again, as crates/xtask/tools/README.md describes.
   - package-ecosystem: pip
-    directory: /python
+    directories: [/copier, /python]
     schedule:
       interval: monthly
     cooldown:

@@ -1,5 +1,5 @@
 /*
- * copartition 0.3.0: computes the partition that a Kafka client chooses for a key, bit for bit.
+ * copartition 0.4.0: computes the partition that a Kafka client chooses for a key, bit for bit.
  *
  *     const char *key = "user-3";
  *     const cop_partitioner *java = cop_partitioner_find("java");
@@ -180,9 +180,9 @@ const char *cop_status_message(uint32_t status);
 /* Below: versions, partitioner details, batches, hashes, key serializers, assigners, librdkafka. */
 
 /** The version of this header. cop_version() returns the version of the linked library. */
-#define COP_VERSION "0.3.0"
+#define COP_VERSION "0.4.0"
 #define COP_VERSION_MAJOR 0
-#define COP_VERSION_MINOR 3
+#define COP_VERSION_MINOR 4
 #define COP_VERSION_PATCH 0
 
 /** Initializes a cop_round_robin: `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */

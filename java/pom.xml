@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.github.copartition</groupId>
   <artifactId>copartition</artifactId>
-  <version>0.3.0</version> <!-- `cargo xtask version` writes this version of copartition. -->
+  <version>0.4.0</version> <!-- `cargo xtask version` writes this version of copartition. -->
 
   <name>copartition</name>
   <description>Kafka partitioners: the partition each client gives a key, bit for bit</description>
@@ -89,7 +89,7 @@
       <resource><directory>src/main/resources</directory></resource>
       <resource>
         <directory>.</directory>
-        <includes><include>LICENSE-*</include></includes>
+        <includes><include>LICENSE-*</include><include>sbom.cdx.json</include></includes>
         <targetPath>META-INF</targetPath>
       </resource>
     </resources>

@@ -19,7 +19,7 @@ jobs:
         include:
           - { name: libraries, suites: "parity,python,node,c,java,go" }
           - { name: rust, suites: "rust,shell" }
-          - { name: broker, suites: "broker" }
+          - { name: broker, suites: "broker,copier" }
           - { name: docs, suites: "columns,docs" }
           - { name: install, suites: "install" }
           - { name: web, suites: "web" }
@@ -150,6 +150,7 @@ jobs:
           python3 -m venv .venv
           source .venv/bin/activate
           (cd python && pip install --group dev && maturin develop && pytest)
+          (cd copier && maturin develop && pytest)
           (cd node && npm ci && npm run build && npm test)
           cargo test
           pytest tests/parity

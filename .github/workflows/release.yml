@@ -167,7 +167,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        project: [copartition, copartition-cli]
+        project: [copartition, copartition-cli, copartition-copier]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     environment: pypi-${{ matrix.project }}
@@ -182,8 +182,10 @@ jobs:
           mv -- "${PROJECT//-/_}"-*.whl pypi
         env:
           PROJECT: ${{ matrix.project }}
-      - if: matrix.project == 'copartition'
-        run: mv -- copartition-"${GITHUB_REF_NAME#v}".tar.gz pypi
+      - if: matrix.project != 'copartition-cli'
+        run: mv -- "${PROJECT//-/_}-${GITHUB_REF_NAME#v}.tar.gz" pypi
+        env:
+          PROJECT: ${{ matrix.project }}
       - uses: pypa/gh-action-pypi-publish@7245906fb61fa33a13554f9d5fb856fe61758086 # v1.14.3
         with:
           packages-dir: pypi

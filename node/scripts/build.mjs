@@ -31,10 +31,9 @@ if (process.env.COPARTITION_WASM === '1') {
 
 rmSync('dist', { recursive: true, force: true })
 const entryPoints = readdirSync('node').filter((name) => name.startsWith('index.'))
-for (const name of [...entryPoints, 'clients', 'runtime']) {
+for (const name of [...entryPoints, 'clients', 'runtime', 'LICENSE-THIRD-PARTY', 'sbom.cdx.json']) {
   cpSync(`node/${name}`, `dist/${name}`, { recursive: true })
 }
-cpSync('node/LICENSE-THIRD-PARTY', 'dist/LICENSE-THIRD-PARTY')
 cpSync(nativeModule, 'dist/runtime/copartition.node')
 
 // In browsers, the package loads the WebAssembly module from this JavaScript file.

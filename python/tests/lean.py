@@ -6,9 +6,6 @@ The file name does not start with `test_`, so pytest runs it only when it is nam
 import pytest
 
 import copartition
-from copartition.copy._kafka.login import Login
-from copartition.copy._shared.console import CopyError
-from copartition.copy._write.hashed_input import print_hashed_input
 
 # The arguments `keys`, `observed` and `partitions`.
 RECORDS = (["user-3"], [5], 6)
@@ -36,16 +33,3 @@ def test_an_analysis_function_raises_an_error_with_install_instructions(name: st
 
 def test_every_name_can_still_be_imported() -> None:
     assert all(hasattr(copartition, name) for name in copartition.__all__)
-
-
-def test_the_topic_copier_accepts_librdkafka_properties_and_rejects_other_logins() -> None:
-    print_hashed_input(copartition.Partitioner("java", 1))
-    assert Login([], ["sasl.password=a=b", "acks=0"]).properties == {"sasl.password": "a=b"}
-    for pairs, token_command in (
-        (["sasl.jaas.config=hunter2"], None),
-        (["sasl.password=${file:hunter2:password}"], None),
-        ([], "echo hunter2"),
-    ):
-        with pytest.raises(CopyError, match="install it again without build-args") as raised:
-            Login([], pairs, token_command)
-        assert "hunter2" not in str(raised.value)

@@ -794,6 +794,7 @@ def test_other_threads_run_while_a_column_is_placed() -> None:
     raise AssertionError("none of 100 calls let another thread run")
 
 
+@pytest.mark.analysis
 def test_the_analysis_takes_the_same_columns(cases: Counter[str]) -> None:
     keys = [f"user-{number}".encode() for number in range(70_000)]
     librdkafka = copartition.Partitioner("librdkafka", 12)
@@ -814,6 +815,7 @@ def test_the_analysis_takes_the_same_columns(cases: Counter[str]) -> None:
     assert found == copartition.identify(given, [1] * 6, 12, labels=["a", "b", None] * 2)
 
 
+@pytest.mark.analysis
 def test_invalid_columns_are_errors_in_the_analysis_too(released: Counter[str]) -> None:
     for claimed, (made, told) in LIES.items():
         if "column" in claimed:

@@ -4,7 +4,6 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable
-from importlib.metadata import requires
 from pathlib import Path
 
 import pytest
@@ -49,14 +48,6 @@ def test_the_drop_in_names_the_version_to_install(rewrite: Rewrite) -> None:
     result = run("-c", "import copartition; copartition.confluent.Producer")
     assert "ImportError: confluent-kafka must be version 2" in result.stderr
     assert f"got {version}: {HINT}" in result.stderr
-
-
-def test_the_copier_names_the_version_to_install(rewrite: Rewrite) -> None:
-    version, run = rewrite
-    result = run("-m", "copartition.copy", "127.0.0.1:1", "old", "new", "-P", "java")
-    assert result.returncode == 2
-    assert result.stderr.endswith(f"got {version}: {HINT}\n")
-    assert "Traceback" not in result.stderr
 
 
 def run_script(*parts: str) -> subprocess.CompletedProcess[str]:
@@ -115,9 +106,3 @@ def test_a_mock_that_can_be_a_base_class_is_accepted(bases: str, is_accepted: bo
         "import copartition.confluent",
     )
     assert (result.returncode == 0, "is not a class" not in result.stderr) == (is_accepted,) * 2
-
-
-def test_the_extra_excludes_the_rewrite() -> None:
-    requirements = requires("copartition") or []
-    [requirement] = [line for line in requirements if line.startswith("confluent-kafka")]
-    assert "<3" in requirement

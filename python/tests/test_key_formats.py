@@ -122,6 +122,7 @@ def test_an_integer_is_rounded_to_a_float_only_once() -> None:
 
 
 @pytest.mark.parametrize(("key_format", "bits"), [("short", 16), ("int", 32), ("long", 64)])
+@pytest.mark.analysis
 def test_an_integer_format_ends_with_its_range(key_format: str, bits: int) -> None:
     limit = 2 ** (bits - 1)
     for number in (-limit, limit - 1):
@@ -130,6 +131,7 @@ def test_an_integer_format_ends_with_its_range(key_format: str, bits: int) -> No
         assert_every_call_refuses(number, key_format, f'{bits}-bit integer .* got "{number}"')
 
 
+@pytest.mark.analysis
 def test_a_bool_is_no_integer_but_an_int_enum_is() -> None:
     assert_every_call_refuses(True, "long", "got bool")
     assert_every_call_refuses(1, "boolean", "got int")
@@ -144,6 +146,7 @@ def test_a_subclass_of_uuid_decides_its_own_text() -> None:
     assert_every_call_sends(Anonymous(int=1), "uuid", str(ID).encode())
 
 
+@pytest.mark.analysis
 def test_a_binary_uuid_has_16_bytes() -> None:
     for key in spell_uuid(ID.hex):
         assert_every_call_sends(key, "uuid-bytes", ID.bytes)
@@ -157,6 +160,7 @@ def test_a_binary_uuid_has_16_bytes() -> None:
         assert_every_call_refuses("0123456789abcdef", key_format, "must be 36 characters")
 
 
+@pytest.mark.analysis
 def test_json_string_quotes_text_and_refuses_bytes() -> None:
     sent = json.dumps("user-3").encode()
     assert_every_call_sends("user-3", "json-string", sent)
@@ -169,6 +173,7 @@ def test_json_string_quotes_text_and_refuses_bytes() -> None:
     ("key", "key_format"),
     [(42, "long"), ("42", "int"), (1.5, "double"), (True, "boolean"), (ID, "uuid")],
 )
+@pytest.mark.analysis
 def test_spring_5_0_refuses_the_format_of_an_object(key: Any, key_format: str) -> None:
     assert_every_call_refuses(key, key_format, "use key format utf8", "spring-cloud-stream@5.0")
 
@@ -199,6 +204,7 @@ def test_spring_5_0_suggests_no_format_for_a_uuid() -> None:
 
 
 @pytest.mark.parametrize("name", [DEBEZIUM, f"{DEBEZIUM}_murmur"])
+@pytest.mark.analysis
 def test_debezium_takes_a_uuid_but_no_number(name: str) -> None:
     assert_every_call_refuses(42, "long", "only the hash of a text column", name)
     as_text = copartition.partition(str(ID), COUNT, name)
@@ -206,6 +212,7 @@ def test_debezium_takes_a_uuid_but_no_number(name: str) -> None:
 
 
 @pytest.mark.parametrize("make_keys", [list, iter, np.array])
+@pytest.mark.analysis
 def test_debezium_suggests_no_format_for_a_column_of_numbers(make_keys: Any) -> None:
     calls: list[Callable[[Any], object]] = [
         Partitioner(DEBEZIUM, 12).partition_batch,
@@ -217,6 +224,7 @@ def test_debezium_suggests_no_format_for_a_column_of_numbers(make_keys: Any) -> 
             call(make_keys([42]))
 
 
+@pytest.mark.analysis
 def test_explain_gives_spring_a_partition_only_for_text() -> None:
     def find_partition(key_format: Any) -> int | None:
         answers = copartition.explain(300, 12, key_format=key_format).answers

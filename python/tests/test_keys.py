@@ -184,6 +184,7 @@ def assert_hint_everywhere(key: Any, key_format: Any, hint: str) -> None:
 @pytest.mark.parametrize(
     "key", [42, 1.5, True, {"id": 1}, [1, 2], decimal.Decimal("1.50"), datetime.date(2026, 1, 2)]
 )
+@pytest.mark.analysis
 def test_the_hint_for_json_leads_to_the_partition_of_a_json_producer(key: object) -> None:
     assert_hint_everywhere(key, "json-string", f'{FOR_JSON}, without key_format="json-string"')
     expected = (murmur2(json.dumps(key, default=str).encode()) & 0x7FFFFFFF) % 997
@@ -193,6 +194,7 @@ def test_the_hint_for_json_leads_to_the_partition_of_a_json_producer(key: object
 @pytest.mark.parametrize(
     ("key", "key_format"), [(42, "hex"), (42, "uuid"), (1.5, "utf8"), (True, "long"), ({}, "utf8")]
 )
+@pytest.mark.analysis
 def test_a_hint_names_the_format_that_cannot_convert_the_key(key: object, key_format: str) -> None:
     assert_hint_everywhere(key, key_format, f'{FOR_A_VALUE}, without key_format="{key_format}"')
 
@@ -207,6 +209,7 @@ def test_the_error_lists_the_type_that_the_format_converts(key_format: Any, acce
         copartition.partition(key, 6, key_format=key_format)
 
 
+@pytest.mark.analysis
 def test_a_hint_does_not_depend_on_the_name_of_the_argument() -> None:
     with pytest.raises(copartition.KeyTypeError, match=r'only\[0\] .* int: use key_format="long"'):
         copartition.verify([], [], 6, only=[42])
@@ -256,6 +259,7 @@ def test_a_buffer_is_released_after_the_call() -> None:
 
 
 @pytest.mark.parametrize("view", [lambda it: it, memoryview, lambda it: np.frombuffer(it, np.uint8)])
+@pytest.mark.analysis
 def test_a_generator_may_fill_one_buffer_again_and_again(view: Callable[[Any], Any]) -> None:
     def keys() -> Iterator[Any]:
         buffer = bytearray(6)

@@ -1,6 +1,7 @@
 """What the wheel has besides the module."""
 
 import importlib
+import json
 import os
 import subprocess
 import sys
@@ -9,14 +10,23 @@ from pathlib import Path
 
 import pytest
 
+import copartition
 
-def test_the_wheel_holds_the_licenses_and_names_no_folder_of_its_build() -> None:
+
+def test_the_wheel_has_the_licenses_and_one_sbom() -> None:
     files = metadata.files("copartition") or []
     paths = [Path(file.locate()) for file in files if ".dist-info" in str(file)]
     assert {path.name for path in paths} >= {"LICENSE-APACHE", "LICENSE-MIT", "METADATA"}
     [notices] = (path for path in paths if path.name == "LICENSE-THIRD-PARTY")
     assert "Crate: pyo3 " in notices.read_text("utf-8")
-    assert not [path for path in paths if "sboms" in path.parts]
+    [sbom] = (json.loads(path.read_bytes()) for path in paths if "sboms" in path.parts)
+    assert sbom["metadata"]["component"]["version"] == copartition.__version__
+    assert "pyo3" in {component["name"] for component in sbom["components"]}
+    assert "file:///" not in str(sbom)
+
+
+def test_the_wheel_has_no_dependency_and_no_extra() -> None:
+    assert not metadata.requires("copartition")
 
 
 @pytest.mark.parametrize(
@@ -71,6 +81,23 @@ def test_the_module_runs_the_command(tmp_path: Path) -> None:
     program.chmod(0o755)
     found = run("-m", "copartition", "where", "user-3", PATH=f"{tmp_path}{os.pathsep}/bin")
     assert (found.returncode, found.stdout) == (3, "where user-3\n")
+
+
+@pytest.mark.parametrize(
+    ("copier", "problem"),
+    [("None", "is not installed"), ("Mock(__spec__=1, __version__='0.0.1')", "got 0.0.1")],
+)
+def test_a_missing_or_different_copier_is_named(copier: str, problem: str) -> None:
+    program = f"""
+import runpy, sys
+from unittest.mock import Mock
+sys.modules["copartition_copier"] = {copier}
+runpy.run_module("copartition.copy", run_name="__main__")
+"""
+    done = run("-c", program)
+    assert (done.returncode, done.stdout) == (2, "")
+    assert problem in done.stderr
+    assert done.stderr.endswith(": pip install CHECKOUT/python CHECKOUT/copier\n")
 
 
 @pytest.mark.parametrize("fault", ["import its_dependency", "from . import its_dependency"])

@@ -90,6 +90,23 @@ def test_python(row: dict[str, str], tmp_path: Path) -> None:
     places_like_clients(here, "python", here.add(PLACE / "place.py"), PYTHONPATH="site")
 
 
+@EACH
+def test_copier(row: dict[str, str], tmp_path: Path) -> None:
+    """The help needs both native modules, but not confluent-kafka."""
+    names = ("copartition", "copartition_copier")
+    wheels = [released(f"{name}-*-abi3-*{row['wheel']}*.whl") for name in names]
+    here = machine(row, "python", tmp_path)
+    here.run("pip", "install", "--no-index", "--no-deps", "--target=site", *map(here.add, wheels))
+    printed = here.run("python", "-m", "copartition.copy", "--help", PYTHONPATH="site")
+    assert printed.startswith("usage: python -m copartition.copy")
+
+
+def test_each_wheel_has_one_sbom() -> None:
+    for wheel in list(DIST.glob("*.whl")) or pytest.skip(f"no wheel in {DIST}"):
+        [path] = (name for name, _ in members(wheel) if name.endswith(".json"))
+        assert path.endswith(".dist-info/sboms/sbom.cdx.json"), wheel.name
+
+
 @pytest.mark.parametrize("version", PYTHONS)
 @pytest.mark.parametrize("package", ["library", "command"])
 def test_wheel_on_each_cpython(package: str, version: str, tmp_path: Path) -> None:

@@ -44,6 +44,7 @@ def test_a_prefix_keeps_its_files_and_can_be_updated(user, prefix):
     optimized = ROOT / "target/published/libcopartition_capi.so"
     assert (prefix / "lib/libcopartition.so").read_bytes() == optimized.read_bytes()
     assert "Crate: twox-hash " in (prefix / "share/doc/copartition/LICENSE-THIRD-PARTY").read_text()
+    assert "pkg:cargo/twox-hash@" in (prefix / "share/doc/copartition/sbom.cdx.json").read_text()
     links_beside_another_rust_library(user, prefix / "lib/libcopartition.a")
 
 

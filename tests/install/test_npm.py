@@ -60,6 +60,7 @@ def test_a_packed_package_installs_without_rust(user, repository, quick_cargo):
     places_the_keys(user)
     notices = user.folder / "node_modules/copartition/dist/LICENSE-THIRD-PARTY"
     assert "Crate: napi " in notices.read_text()
+    assert "pkg:cargo/napi@" in notices.with_name("sbom.cdx.json").read_text()
     assert (user.folder / "node_modules/copartition/LICENSE-MIT").exists()
     browser = "node_modules/copartition/dist/runtime/wasm_browser.cjs"
     error = user.fail("node", browser)
@@ -68,12 +69,13 @@ def test_a_packed_package_installs_without_rust(user, repository, quick_cargo):
     assert "bundler" in error and "external: [/^copartition/]" in error
 
 
-def test_the_packages_of_a_release_have_the_licenses():
+def test_the_packages_of_a_release_have_the_licenses_and_the_sbom():
     modules = ROOT / "target/stage/node/node_modules"
     [native] = modules.glob("@copartition/*")
     for package in (modules / "copartition", native):
         assert (package / "LICENSE-APACHE").exists() and (package / "LICENSE-MIT").exists()
         assert "Crate: napi " in (package / "LICENSE-THIRD-PARTY").read_text()
+        assert "pkg:cargo/napi@" in (package / "sbom.cdx.json").read_text()
 
 
 def test_a_missing_rust_is_named(user, repository):

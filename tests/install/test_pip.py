@@ -1,4 +1,4 @@
-"""pip and uv install the Python package, with nothing but maturin to download."""
+"""pip and uv install the Python packages, with only maturin and confluent-kafka to download."""
 
 import json
 import shlex
@@ -16,6 +16,8 @@ INSTALL = {
     "pip": [*PIP, "install", *OFFLINE, "--target=."],
     "uv": [*UV, "pip", "install", *OFFLINE, "--target=.", f"--python={sys.executable}"],
 }
+# The directory of each project, with the packages that installing it adds.
+PROJECTS = {"python": {"copartition"}, "copier": {"copartition-copier", "confluent-kafka"}}
 LEAN = "--config-settings=build-args=--no-default-features"
 
 
@@ -25,22 +27,25 @@ def places_the_keys(user):
 
 
 @pytest.mark.parametrize("installer", INSTALL)
-def test_a_missing_rust_is_named(user, repository, installer):
+@pytest.mark.parametrize("project", PROJECTS)
+def test_a_missing_rust_is_named(user, repository, installer, project):
     user.keep_only("git")
-    printed = user.fail(*INSTALL[installer], repository / "python")
+    printed = user.fail(*INSTALL[installer], repository / project)
     assert NO_RUST in " ".join(printed.split())
     assert "Traceback" not in printed
 
 
 @pytest.mark.git
-def test_a_git_url_gives_the_package_and_no_dependency(user, repository):
-    url = f"git+{repository.as_uri()}#subdirectory=python"
+@pytest.mark.parametrize("project", PROJECTS)
+def test_a_git_url_gives_the_package_and_no_other_dependency(user, repository, project):
+    url = f"git+{repository.as_uri()}#subdirectory={project}"
     report = json.loads(user.run(*INSTALL["pip"], "--quiet", "--dry-run", "--report=-", url))
-    assert [package["metadata"]["name"] for package in report["install"]] == ["copartition"]
+    assert {package["metadata"]["name"] for package in report["install"]} == PROJECTS[project]
 
 
 @pytest.mark.parametrize("installer", INSTALL)
-def test_a_setting_leaves_out_the_analysis(user, repository, installer):
+@pytest.mark.parametrize("project", PROJECTS)
+def test_cargo_gets_the_lock_file_and_the_setting(user, repository, installer, project):
     """This cargo does everything but compile. The slow tests really compile."""
     cargo = user.keep_only("cc", "rustc") / "cargo"
     real = shlex.quote(shutil.which("cargo"))
@@ -50,8 +55,9 @@ def test_a_setting_leaves_out_the_analysis(user, repository, installer):
     cargo.chmod(0o755)
     # Otherwise maturin would use the cargo that runs the tests.
     user.env["CARGO"] = str(cargo)
-    user.fail(*INSTALL[installer], repository / "python", LEAN)
-    assert "--no-default-features" in cargo.with_suffix(".log").read_text().split()
+    user.fail(*INSTALL[installer], repository / project, LEAN)
+    arguments = cargo.with_suffix(".log").read_text().split()
+    assert {"--locked", "--no-default-features"} <= set(arguments)
 
 
 @pytest.mark.git
@@ -68,8 +74,16 @@ def test_from_a_git_url(user, repository, installer, settings):
     has_analysis(user.attempt(sys.executable, "-c", probe), not settings)
 
 
-def test_the_package_of_the_sources_has_its_build_backend(user, repository):
+@pytest.mark.parametrize("project", PROJECTS)
+def test_the_package_of_the_sources_has_what_its_build_needs(user, repository, project):
     options = ["--sdist", *OFFLINE, f"--python={sys.executable}", "--out-dir=."]
-    user.run(*UV, "build", *options, repository / "python")
+    user.run(*UV, "build", *options, repository / project)
     [sources] = user.folder.glob("*.tar.gz")
-    assert "Would install copartition-" in user.run(*INSTALL["pip"], "--dry-run", sources)
+    printed = user.run(*INSTALL["pip"], "--dry-run", sources)
+    assert sources.name.removesuffix(".tar.gz") in printed.replace("-copier", "_copier")
+
+    # The archive has fewer crates than the workspace, and its lock file must still fit.
+    user.run("tar", "--extract", "--file", sources)
+    [lock_file] = user.folder.glob("*/Cargo.lock")
+    user.run("cargo", "metadata", "--locked", "--format-version=1", cwd=lock_file.parent)
+    assert lock_file.with_name("sbom.cdx.json").exists()

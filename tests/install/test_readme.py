@@ -13,6 +13,13 @@ import pytest
 from npm_project import NPM, places_the_keys, use_npm
 from user import KEYS, PARTITIONS, ROOT, TOOLS
 
+# On Linux, a stripped library has only its dynamic symbols.
+NM_OPTIONS = ["--dynamic"] if sys.platform == "linux" else []
+PROCESS_OR_NETWORK = re.compile(
+    r"v?fork|clone3?|f?exec[lv]\w*|(posix|pidfd)_spawn\w*|system|popen"
+    r"|socket(pair)?|connect|bind|listen|accept4?|getaddrinfo"
+)
+
 
 def run_as_shown(user, repository, start):
     """Runs the README's command that starts with these words, in the clone or in the project."""
@@ -40,6 +47,27 @@ def has_not_grown(module, installer):
     size = module.stat().st_size / 1e6
     if (platform.system(), platform.machine()) == ("Linux", "x86_64"):
         assert size < 1.07 * float(recorded), f"{size:.2f} MB, and docs/platforms.md has {recorded}"
+
+
+def find_process_and_network_imports(user, library):
+    """Returns the C functions that a shared library imports to start a process or to connect."""
+    symbols = user.run("nm", "--undefined-only", *NM_OPTIONS, library).split()
+    names = {symbol.partition("@")[0].lstrip("_") for symbol in symbols}
+    assert "malloc" in names
+    return set(filter(PROCESS_OR_NETWORK.fullmatch, names))
+
+
+def installs_the_copier_as_advised(user, repository, programs):
+    copier = [programs / "python", "-m", "copartition.copy", "--help"]
+    missing = user.attempt(*copier)
+    assert missing.returncode == 2
+    advice = missing.stderr.rpartition(": ")[2]
+    user.run("sh", "-c", advice.replace("CHECKOUT", shlex.quote(str(repository))))
+    assert user.run(*copier).startswith("usage: python -m copartition.copy")
+
+    # The copier runs token commands, so this shows that the check of the libraries can fail.
+    [module] = programs.parent.glob("lib/*/site-packages/copartition_copier/*.so")
+    assert "execvp" in find_process_and_network_imports(user, module)
 
 
 @pytest.fixture
@@ -77,8 +105,10 @@ def test_pip_install(user, repository, programs, is_optimized):
     run_as_shown(user, repository, "pip install")
     equals_kafka_python(user, "Python", programs / "python", "test_ways")
     [module] = programs.parent.glob("lib/*/site-packages/copartition/*.so")
+    assert not find_process_and_network_imports(user, module)
     if is_optimized:
         has_not_grown(module, "pip")
+    installs_the_copier_as_advised(user, repository, programs)
 
 
 @pytest.mark.usefixtures("node_project")
@@ -87,6 +117,7 @@ def test_npm_install(user, repository, is_optimized):
     run_as_shown(user, repository, "tarball=")
     equals_kafka_python(user, "Node.js", "node", "test_ways")
     [module] = (user.folder / "node_modules/copartition").resolve().rglob("copartition.node")
+    assert not find_process_and_network_imports(user, module)
     if is_optimized:
         has_not_grown(module, "npm")
 
@@ -149,3 +180,5 @@ def test_install_c(user, repository):
     (user.folder / "key.c").symlink_to(ROOT / "tests/place/place.c")
     user.run("sh", "-c", compile_line)
     equals_kafka_python(user, "C", user.folder / "a.out", "equal")
+    [library] = user.home.glob(".local/lib/libcopartition*.0*")
+    assert not find_process_and_network_imports(user, library)

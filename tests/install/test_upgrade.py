@@ -18,11 +18,13 @@ from user import ROOT, TOOLS, copy_checkout
 
 pytestmark = [pytest.mark.git, pytest.mark.slow]
 
-OLD_COMMIT, OLD_VERSION = "294f831f", "0.1.8"
+OLD_COMMIT, OLD_VERSION = "76382d3a", "0.3.0"
 MANIFEST = tomllib.loads((ROOT / "Cargo.toml").read_text("utf-8"))
 NEW_VERSION = MANIFEST["workspace"]["package"]["version"]
 NEW_HINT = "the new build suggests"
-PAGE = (ROOT / "docs/install.md").read_text("utf-8").partition("\n## Upgrade\n")[2]
+INSTALL_PAGE = (ROOT / "docs/install.md").read_text("utf-8")
+PAGE = INSTALL_PAGE.partition("\n## Upgrade\n")[2]
+COPIER_HELP = ["python", "-m", "copartition.copy", "--help"]
 C_PROGRAM = """
 #include <copartition.h>
 #include <stdio.h>
@@ -69,8 +71,9 @@ def install(user, history, version, command):
     user.run("sh", "-ec", command.replace("CHECKOUT", shlex.quote(str(history))))
 
 
-@pytest.mark.parametrize("installer", ["pip", "uv"])
-def test_python_from_git(user, history, installer):
+@pytest.fixture(params=["pip", "uv"])
+def install_python(request, user, history):
+    """Activates a new virtual environment, and returns a function that runs a pip command in it."""
     environment = user.home / "venv"
     user.run(sys.executable, "-m", "venv", environment)
     (environment / "bin/uv").symlink_to(Path(sys.executable).with_name("uv"))
@@ -81,11 +84,31 @@ def test_python_from_git(user, history, installer):
         "MATURIN_PEP517_ARGS": "--no-default-features",
     }
     wheels = shlex.quote(str(TOOLS / "installers/wheels"))
-    command = f"{shown('pip install')} --no-index --find-links={wheels}"
+    prefix = "uv " if request.param == "uv" else ""
+    return lambda version, command: install(
+        user, history, version, f"{prefix}{command} --no-index --find-links={wheels}"
+    )
+
+
+def test_python_from_git(user, install_python):
     for version in (OLD_VERSION, NEW_VERSION):
-        install(user, history, version, command if installer == "pip" else f"uv {command}")
+        install_python(version, shown("pip install"))
         # The native module defines this version, so it shows which compiled code runs.
         assert user.run("sh", "-c", shown("python -c")).strip() == version
+
+    install_python(NEW_VERSION, re.search(r"^pip install .*=copier.$", INSTALL_PAGE, re.M)[0])
+    assert user.run(*COPIER_HELP).startswith("usage: python -m copartition.copy")
+
+
+def test_the_copier_of_the_old_library_is_replaced(user, install_python):
+    install_python(OLD_VERSION, 'pip install "CHECKOUT/python[copy]"')
+    old_help = user.run(*COPIER_HELP)
+
+    install_python(NEW_VERSION, "pip install --upgrade CHECKOUT/python")
+    missing = user.attempt(*COPIER_HELP)
+    assert missing.returncode == 2
+    install_python(NEW_VERSION, missing.stderr.rpartition(": ")[2].strip())
+    assert user.run(*COPIER_HELP) == old_help
 
 
 @pytest.mark.usefixtures("node_project")

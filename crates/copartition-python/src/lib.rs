@@ -40,8 +40,8 @@ mod _native {
     #[cfg(feature = "analysis")]
     #[pymodule_export]
     use crate::analysis::{
-        check_config, choose_key, compare, explain, identify, input_note, keys_for, login::Login,
-        place_records, plan, probe_keys, split_keys, spread, verify,
+        check_config, choose_key, compare, explain, identify, input_note, keys_for, place_records,
+        plan, probe_keys, split_keys, spread, verify,
     };
     #[pymodule_export]
     use crate::{

@@ -15,6 +15,7 @@ use clap::ValueEnum;
 
 use crate::broker::BROKER_SCRIPT;
 use crate::clients::ClientList;
+use crate::copier;
 use crate::error::{Error, Result, fail_if_any};
 use crate::files::{read, write};
 use crate::process::{self, capture_stdout};
@@ -259,11 +260,12 @@ fn time_cli_with_broker(workspace: &Workspace, script: &str) -> Result<String> {
     capture_stdout(command.arg(workspace.staged_path("bin/copartition")))
 }
 
-/// Times the Python package's topic copier against a broker.
+/// Times the topic copier against a broker.
 fn time_topic_copy(workspace: &Workspace) -> Result<String> {
     tools::find_java()?;
     let python = create_python_environment(workspace)?;
-    install_wheel(workspace, &python)?;
+    copier::stage(workspace)?;
+    copier::install_with_library(workspace, &python)?;
     capture_stdout(&mut script_with_broker(workspace, &python, "benches/topic_copy.py"))
 }
 

@@ -18,7 +18,7 @@ use crate::process::{run, run_tests};
 use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
-use crate::{cli, go, maven, python, tools};
+use crate::{cli, copier, go, maven, tools};
 
 /// The directory of all tests of this suite.
 const ALL_TESTS: &str = "tests/interop/broker";
@@ -68,7 +68,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let install = |name: &str, requirements: &Requirements| -> Result<PathBuf> {
         let directory = format!("tools/broker-{name}");
         let python = virtualenv::create(workspace, &directory, &interpreter, requirements)?;
-        python::install_wheel(workspace, &python)?;
+        copier::install_with_library(workspace, &python)?;
         Ok(python)
     };
     let newest = install("kafka-python", &with_kafka_python("kafka-python")?)?;

@@ -15,7 +15,7 @@ use crate::scope::Scope;
 use crate::steps::run_step;
 use crate::templates::with_version;
 use crate::workspace::Workspace;
-use crate::{cli, notices, tools};
+use crate::{cli, packages, tools};
 
 use system::System;
 
@@ -55,7 +55,7 @@ pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     let system = System::from_target(target);
     let lib = prefix.join("lib");
 
-    notices::C.copy_licenses(workspace, &prefix.join("share/doc/copartition"))?;
+    packages::C.copy_legal_files(workspace, &prefix.join("share/doc/copartition"))?;
     for header in HEADERS {
         copy(&workspace.path("include").join(header), &prefix.join("include").join(header))?;
     }

@@ -11,7 +11,7 @@ use crate::process::{capture_stdout, run, run_tests};
 use crate::templates::with_version;
 use crate::tool_versions::ToolVersions;
 use crate::workspace::Workspace;
-use crate::{go, notices, tools};
+use crate::{go, packages, sbom, tools};
 
 /// Each shell, with the path below `share/` at which it looks for the CLI's completions.
 const COMPLETIONS: [(&str, &str); 3] = [
@@ -173,13 +173,13 @@ pub fn install_release(
     host.build(&["--package", "copartition-cli", "--no-default-features"])?;
     let host_executable = host.artifact_path("copartition");
     write_completions_and_man_pages(host, &host_executable, &prefix.join("share"))?;
-    copy_licenses(host, &prefix.join("share/doc/copartition"))?;
+    copy_legal_files(host, &prefix.join("share/doc/copartition"))?;
     Ok(executable)
 }
 
-/// Copies our own licenses, and those of the crates and C libraries in the CLI, into a directory.
-pub fn copy_licenses(workspace: &Workspace, destination: &Path) -> Result {
-    notices::CLI.copy_licenses(workspace, destination)?;
+/// Copies the CLI's SBOM, our licenses, and those of its crates and C libraries, into a directory.
+pub fn copy_legal_files(workspace: &Workspace, destination: &Path) -> Result {
+    packages::CLI.copy_legal_files(workspace, destination)?;
     let name = "LICENSES-linked.txt";
     copy(&workspace.path("crates/copartition-cli/package").join(name), &destination.join(name))?;
     let librdkafka = download_prebuilt_librdkafka(workspace)?;
@@ -218,7 +218,13 @@ pub fn pack_wheel(
     copy(executable, &scripts.join(executable.file_name().unwrap_or_default()))?;
 
     let dist_info = contents.join(format!("{name}.dist-info"));
-    copy_licenses(workspace, &dist_info.join("licenses"))?;
+    let licenses = dist_info.join("licenses");
+    copy_legal_files(workspace, &licenses)?;
+    // PEP 770 gives SBOMs a directory of their own.
+    let misplaced_sbom = licenses.join(sbom::FILE_NAME);
+    copy(&misplaced_sbom, &dist_info.join("sboms").join(sbom::FILE_NAME))?;
+    std::fs::remove_file(misplaced_sbom).map_err(|error| error.to_string())?;
+
     let package = workspace.path("crates/copartition-cli/package");
     let metadata = with_version(&read(&package.join("METADATA.in"))?);
     write(&dist_info.join("METADATA"), metadata + &read(&package.join("README.md"))?)?;

@@ -68,7 +68,7 @@ fn test_newest_releases(workspace: &Workspace) -> Result<usize> {
     let python = virtualenv::create(workspace, directory, interpreter, &requirements)?;
     install_wheel(workspace, &python)?;
 
-    let mut pytest = python::pytest_command(workspace, &python);
+    let mut pytest = python::pytest_command(workspace, python::LIBRARY, &python);
     let mut passed = run_tests(pytest.args(["-m", "not typecheck"]))?;
     for file in DATAFRAME_TESTS {
         passed += run_pytest(workspace, &python, &format!("python/tests/columns/tools/{file}"))?;

@@ -23,9 +23,10 @@ const ALLOWED_DIRECT_DEPENDENCIES: [(&str, &[&str]); 4] = [
 
 /// The cargo options of a build, with the number of crates that it may compile on Linux, including
 /// our own. Every crate makes the installation slower.
-const MAX_CRATE_COUNTS: [(&str, usize); 5] = [
+const MAX_CRATE_COUNTS: [(&str, usize); 6] = [
     ("--package copartition-capi", 12),
-    ("--package copartition-python", 133),
+    ("--package copartition-copier", 108),
+    ("--package copartition-python", 65),
     ("--package copartition-python --no-default-features", 39),
     ("--package copartition-node", 69),
     ("--package copartition-node --no-default-features", 42),
@@ -38,7 +39,8 @@ struct CrateVersion {
     version: String,
 }
 
-/// Checks the two tables above, and that no user's build includes `workspace-hack`.
+/// Checks the two tables above, that no library can log in, and that no user's build includes
+/// `workspace-hack`.
 pub fn check(workspace: &Workspace) -> Result {
     for (build, allowed) in ALLOWED_DIRECT_DEPENDENCIES {
         for CrateVersion { name, .. } in list_crates(workspace, &format!("{build} --depth 1"))? {
@@ -61,10 +63,17 @@ pub fn check(workspace: &Workspace) -> Result {
         }
     }
 
-    // `oracle` and `xtask` are part of no package. Python's crate has the dependency as a feature.
+    for library in ["copartition-capi", "copartition-node", "copartition-python"] {
+        let crates = list_crates(workspace, &format!("--package {library} --target all"))?;
+        if crates.iter().any(|entry| entry.name == "copartition-login") {
+            return Err(format!("{library} is a library, and may not use copartition-login").into());
+        }
+    }
+
+    // `oracle` and `xtask` are part of no package. The wheels have the dependency as a feature.
     let other_crates = "--workspace --exclude workspace-hack --exclude oracle --exclude xtask \
-                        --exclude copartition-python --all-features";
-    for build in [other_crates, "--package copartition-python"] {
+                        --exclude copartition-copier --exclude copartition-python --all-features";
+    for build in [other_crates, "--package copartition-copier", "--package copartition-python"] {
         if list_crates(workspace, build)?.iter().any(|entry| entry.name == "workspace-hack") {
             return Err(format!("`cargo build {build}` may not use workspace-hack").into());
         }

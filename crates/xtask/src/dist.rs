@@ -3,11 +3,10 @@
 //! The packages for all platforms are cross-compiled on Linux. zig, installed from PyPI, is the C
 //! compiler and linker, so no old Linux distribution is needed to support an old glibc.
 
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::clients::ClientList;
 use crate::error::{Error, Result, fail_if_any};
@@ -15,7 +14,6 @@ use crate::files::{create_directory, remove_directory, write};
 use crate::platforms::Platform;
 use crate::process::{self, capture_output, capture_stdout};
 use crate::steps::run_step;
-use crate::tool_versions::ToolVersions;
 use crate::virtualenv::{self, Requirements};
 use crate::wasm::{self, WASM_TARGET};
 use crate::workspace::Workspace;
@@ -30,7 +28,7 @@ pub enum Package {
     Node,
     /// The C library: archives with the header, the library, and files for CMake and pkg-config.
     C,
-    /// The Python package: wheels, and a source distribution for other platforms.
+    /// The Python library and the topic copier: wheels, and sources for other platforms.
     Python,
     /// The CLI: archives with its man pages and completions, and packages for pip and npm.
     Cli,
@@ -132,9 +130,10 @@ fn build_native_files(
 fn build_portable_files(workspace: &Workspace, packages: &[Package], dist: &Path) -> Result {
     for package in packages {
         match package {
-            Package::Python => {
-                run_step("python, sources", || python::build_sdist(workspace, dist))?
-            }
+            Package::Python => run_step("python, sources", || {
+                python::build_sdist(workspace, python::LIBRARY, dist)?;
+                python::build_sdist(workspace, python::COPIER, dist)
+            })?,
             Package::Node => run_step("node, JavaScript and WebAssembly", || {
                 if wasm::find_toolchain().is_err() {
                     install_rust_target(workspace, WASM_TARGET)?;
@@ -158,7 +157,7 @@ fn build_portable_files(workspace: &Workspace, packages: &[Package], dist: &Path
             Package::C => {}
         }
     }
-    write_sbom(workspace, dist)
+    Ok(())
 }
 
 /// Runs pytest on `tests`, and prints its summary, which lists the skipped tests.
@@ -211,7 +210,10 @@ impl Package {
         let target = &platform.triple;
         let dist = &host.target_path("dist");
         match self {
-            Self::Python => python::build_release_wheels(cross, platform, dist),
+            Self::Python => {
+                python::build_release_wheels(cross, python::LIBRARY, platform, dist)?;
+                python::build_release_wheels(cross, python::COPIER, platform, dist)
+            }
             Self::Node => node::pack_native_module(cross, &platform.npm_name, dist),
             Self::C => {
                 let name = format!("libcopartition-{VERSION}-{target}");
@@ -274,75 +276,6 @@ fn create_archive(workspace: &Workspace, name: &str, fill: impl FnOnce(&Path) ->
             .arg(parent)
             .arg(name),
     )
-}
-
-/// Writes the software bill of materials, a CycloneDX list of all libraries in the packages.
-fn write_sbom(workspace: &Workspace, dist: &Path) -> Result {
-    let mut cargo = workspace.cargo();
-    cargo.args([
-        "tree",
-        "--locked",
-        "--prefix=none",
-        "--no-dedupe",
-        "--edges=normal,no-proc-macro",
-    ]);
-    cargo.arg("--target=all");
-    for package in ["cli", "python", "node", "capi", "embed"] {
-        cargo.args(["--package", &format!("copartition-{package}")]);
-    }
-    cargo.args(["--features=copartition-cli/librdkafka", "--format={p}\t{l}"]);
-    let tree = capture_stdout(&mut cargo)?;
-
-    let crates: BTreeSet<SbomCrate<'_>> = tree.lines().filter_map(SbomCrate::parse).collect();
-    let mut components: Vec<Value> = crates.iter().map(SbomCrate::to_json).collect();
-    // librdkafka is a C library, so `cargo tree` does not list it. Releases link the prebuilt copy
-    // from the Go module confluent-kafka-go, so its package URL is that module's.
-    components.push(json!({
-        "type": "library",
-        "name": "librdkafka",
-        "purl": format!("pkg:golang/{}", ToolVersions::load()?.go.librdkafka),
-    }));
-
-    let sbom = json!({
-        "bomFormat": "CycloneDX",
-        "specVersion": "1.6",
-        "version": 1,
-        "metadata": { "component": {
-            "type": "application",
-            "name": "copartition",
-            "version": VERSION,
-        } },
-        "components": components,
-    });
-    write(&dist.join(format!("copartition-{VERSION}.cdx.json")), format!("{sbom:#}\n"))
-}
-
-/// A Rust crate in the software bill of materials.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct SbomCrate<'a> {
-    name: &'a str,
-    version: &'a str,
-    license: &'a str,
-}
-
-impl<'a> SbomCrate<'a> {
-    /// Parses a line of `cargo tree` in the format `NAME vVERSION [NOTES]<tab>LICENSE`.
-    fn parse(line: &'a str) -> Option<Self> {
-        let (package, license) = line.split_once('\t')?;
-        let mut words = package.split(' ');
-        Some(Self { name: words.next()?, version: words.next()?.trim_start_matches('v'), license })
-    }
-
-    fn to_json(&self) -> Value {
-        let Self { name, version, license } = self;
-        json!({
-            "type": "library",
-            "name": name,
-            "version": version,
-            "licenses": [{ "expression": license.replace('/', " OR ") }],
-            "purl": format!("pkg:cargo/{name}@{version}"),
-        })
-    }
 }
 
 /// Writes `SHA256SUMS`, which `sha256sum --check` reads.

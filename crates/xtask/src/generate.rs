@@ -8,7 +8,7 @@ use crate::error::{Failures, Result};
 use crate::process::run_tests;
 use crate::steps::run_step;
 use crate::workspace::Workspace;
-use crate::{binding_types, cli, node, notices, virtualenv};
+use crate::{binding_types, cli, node, notices, sbom, virtualenv};
 
 /// A description of each group of snapshot tests, with the `cargo test` arguments that select it.
 const SNAPSHOT_TESTS: [(&str, &str); 4] = [
@@ -35,6 +35,7 @@ pub fn run(workspace: &Workspace, check: bool) -> Result {
         failures.record(cargo_test(description, arguments));
     }
     failures.record(run_step("the license notices", || notices::generate(workspace, check)));
+    failures.record(run_step("the SBOMs", || sbom::generate(workspace, check)));
     failures.record(run_step("the types of the native module for Node.js", || {
         binding_types::generate(workspace, node::native_module_options(workspace), check)
     }));

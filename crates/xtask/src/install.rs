@@ -23,16 +23,18 @@ const OPTIONAL_TOOLS: [(tools::Finder, &str); 6] = [
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     npm::install_tools(workspace, "package-managers")?;
     let kafka_python = ClientList::read(workspace)?.pip_requirement("kafka-python")?;
+    let confluent_kafka = ClientList::read(workspace)?.pip_requirement("confluent-kafka")?;
     let requirements = Requirements::tool_group("installers").with([kafka_python]);
     let interpreter = tools::find_oldest_python()?;
     let python = virtualenv::create(workspace, "tools/installers", &interpreter, &requirements)?;
 
-    // Download the build dependencies now. In the tests, pip, uv and npm run without a registry,
+    // Download the dependencies now. In the tests, pip, uv and npm run without a registry,
     // and so fail if an installation needs anything else.
     run(workspace.cargo().args(["fetch", "--locked"]))?;
     run(workspace
         .command(&python)
-        .args(["-m", "pip", "download", "maturin", "--constraint", CONSTRAINTS, "--dest"])
+        .args(["-m", "pip", "download", "maturin", &confluent_kafka])
+        .args(["--constraint", CONSTRAINTS, "--dest"])
         .arg(workspace.target_path("tools/installers/wheels")))?;
 
     let mut pytest = workspace.command(python);

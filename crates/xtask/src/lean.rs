@@ -1,8 +1,7 @@
 //! Stages and tests the *lean* builds of the bindings, which omit the topic analysis functions.
 //!
-//! They compile quickly, so the demo uses them. The `python` and `node` suites check that
-//! partitioning works in them too. A lean build replaces the complete library in `target/debug`, so
-//! a suite must stage the complete package first.
+//! They compile quickly, so the demo uses them. The `python` and `node` suites compile them with the
+//! optimization that users get, under which a mistake in `unsafe` code can behave differently.
 
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
@@ -11,27 +10,49 @@ use std::thread;
 use crate::error::Result;
 use crate::files::{copy, write};
 use crate::place::StagedLibraries;
-use crate::process::{run, run_tests};
+use crate::process::run_tests;
 use crate::staging::StagedPackage;
 use crate::steps::run_step;
 use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
-use crate::{node, python, tools};
+use crate::{node, parity, python, tools};
 
 /// The files in `python/tests/` that must pass with the lean wheel.
-const PYTHON_TESTS: [&str; 7] = [
+const PYTHON_TESTS: [&str; 17] = [
     "lean.py",
+    "test_arrow.py",
+    "test_assign.py",
     "test_batches.py",
+    "test_call_forms.py",
     "test_clients.py",
     "test_confluent.py",
+    "test_drop_ins.py",
+    "test_fast_path.py",
+    "test_fork.py",
     "test_kafka_python.py",
     "test_key_bytes.py",
+    "test_key_formats.py",
+    "test_keys.py",
+    "test_partitioner.py",
+    "test_threads.py",
     "test_vectors.py",
 ];
 
 /// The files in `node/test/` that must pass with the lean npm package.
-const NODE_TESTS: [&str; 5] =
-    ["lean.mjs", "clients.test.mjs", "kafkajs.test.mjs", "key_bytes.test.mjs", "vectors.test.mjs"];
+const NODE_TESTS: [&str; 12] = [
+    "lean.mjs",
+    "arrow_extensions.test.mjs",
+    "batches.test.mjs",
+    "clients.test.mjs",
+    "column_types.test.mjs",
+    "kafkajs.test.mjs",
+    "key_bytes.test.mjs",
+    "key_formats.test.mjs",
+    "keys.test.mjs",
+    "partitioner.test.mjs",
+    "vectors.test.mjs",
+    "workers.test.mjs",
+];
 
 /// Stages the lean libraries for C, Node.js and Python.
 pub fn stage(workspace: &Workspace) -> Result<StagedLibraries> {
@@ -46,24 +67,31 @@ pub fn stage(workspace: &Workspace) -> Result<StagedLibraries> {
     })
 }
 
-/// Tests the lean wheel, and returns how many tests passed.
+/// Tests the optimized lean wheel, and returns how many tests passed.
 pub fn test_python(workspace: &Workspace) -> Result<usize> {
     let interpreter = tools::find_default_python()?;
     let directory = "tools/python-lean";
     let python =
         python::create_test_environment(workspace, directory, &interpreter, "kafka-python")?;
-    install_wheel(workspace, &python)?;
+    install_wheel(&workspace.with_published_profile(), &python)?;
 
-    let mut pytest = python::pytest_command(workspace, &python);
-    run_tests(pytest.args(PYTHON_TESTS.map(|file| Path::new("tests").join(file))))
+    let builds = [("Python (optimized)", workspace.command(&python))];
+    let passed = parity::test_builds(workspace, "python", builds)?;
+    let mut pytest = python::pytest_command(workspace, python::LIBRARY, &python);
+    pytest.args(["-m", "not analysis"]);
+    Ok(passed + run_tests(pytest.args(PYTHON_TESTS.map(|file| Path::new("tests").join(file))))?)
 }
 
-/// Tests the lean npm package, and returns how many tests passed.
+/// Tests the optimized lean npm package, and returns how many tests passed.
 pub fn test_node(workspace: &Workspace) -> Result<usize> {
-    let project = stage_node(workspace)?;
+    let project = stage_node(&workspace.with_published_profile())?;
+    let mut interpreter = workspace.command(tools::find_node()?);
+    interpreter.current_dir(&project);
+    let passed = parity::test_builds(workspace, "node", [("Node.js (optimized)", interpreter)])?;
+
     node::prepare_tests(workspace, &project)?;
     let mut node = node::test_command(workspace, &project)?;
-    run_tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))
+    Ok(passed + run_tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))?)
 }
 
 /// Installs the lean wheel into an otherwise empty virtual environment, and returns its Python.
@@ -76,25 +104,20 @@ fn stage_python(workspace: &Workspace) -> Result<PathBuf> {
 }
 
 /// Builds the lean wheel once per run, and installs it into the virtual environment of `python`.
-fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
-    static WHEEL: OnceLock<Result<PathBuf>> = OnceLock::new();
-    let build = || {
-        let interpreter = tools::find_default_python()?;
-        let directory = workspace.target_path("wheels-lean");
-        python::build_wheel(workspace, &interpreter, &directory, &["--no-default-features"])?;
-        python::find_wheel(&directory)
-    };
-    let wheel =
-        WHEEL.get_or_init(|| run_step("building the Python wheel, without the analysis", build));
-
-    let mut install = virtualenv::pip_install_command(workspace, python)?;
-    run(install.args(["--no-deps", "--force-reinstall"]).arg(wheel.clone()?))
+pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
+    static BUILT: OnceLock<Result> = OnceLock::new();
+    let directory = workspace.target_path("wheels-lean");
+    let build =
+        || python::build_wheel(workspace, python::LIBRARY, &directory, &["--no-default-features"]);
+    BUILT
+        .get_or_init(|| run_step("building the Python wheel, without the analysis", build))
+        .clone()?;
+    python::install_wheel_from(workspace, &directory, python)
 }
 
-/// Builds and installs the lean npm package once per run, and returns the project that contains it.
+/// Builds and installs the lean npm package, and returns the project that contains it.
 fn stage_node(workspace: &Workspace) -> Result<PathBuf> {
-    static PROJECT: OnceLock<Result<PathBuf>> = OnceLock::new();
-    let stage = || {
+    run_step("building the npm package, without the analysis", || {
         let package = node::copy_sources(workspace, "stage/node-lean/node_modules/copartition")?;
         workspace.build(&["--package", "copartition-node", "--no-default-features"])?;
         let module = format!("libcopartition_node{}", std::env::consts::DLL_SUFFIX);
@@ -104,8 +127,5 @@ fn stage_node(workspace: &Workspace) -> Result<PathBuf> {
         let project = workspace.staged_path("node-lean");
         write(&project.join("package.json"), "{\"private\":true}\n")?;
         Ok(project)
-    };
-    PROJECT
-        .get_or_init(|| run_step("building the npm package, without the analysis", stage))
-        .clone()
+    })
 }

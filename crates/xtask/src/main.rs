@@ -18,6 +18,7 @@ mod c;
 mod cli;
 mod clients;
 mod columns;
+mod copier;
 mod demo;
 mod dependencies;
 mod dist;
@@ -30,6 +31,7 @@ mod generate;
 mod go;
 mod install;
 mod java;
+mod json;
 mod lean;
 mod lint;
 mod maven;
@@ -38,6 +40,7 @@ mod node;
 mod notices;
 mod npm;
 mod oracle;
+mod packages;
 mod parity;
 mod picture;
 mod place;
@@ -46,6 +49,7 @@ mod process;
 mod python;
 mod rust;
 mod sanitize;
+mod sbom;
 mod scope;
 mod site;
 mod staging;
@@ -84,7 +88,7 @@ struct Arguments {
 enum Task {
     /// Show the partitions of the same keys in C, Node.js, Python and two real clients.
     Demo,
-    /// Compare the libraries with kafka-python, then test Rust, Python, Node.js and C.
+    /// Compare the libraries with kafka-python, then test the core, Python, Node.js and C.
     Test {
         /// Run only these suites, separated by commas.
         #[arg(long, value_delimiter = ',', value_enum)]

@@ -16,7 +16,7 @@ use crate::platforms::Platform;
 use crate::process::{capture_stdout, join_search_path, run, run_tests};
 use crate::scope::Scope;
 use crate::workspace::Workspace;
-use crate::{binding_types, cli, notices, npm, tools, wasm};
+use crate::{binding_types, cli, npm, packages, tools, wasm};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -194,7 +194,7 @@ pub fn pack_native_module(workspace: &Workspace, platform: &str, destination: &P
     let library = workspace.artifact_path(file_name);
     let package =
         write_platform_package(workspace, "@copartition/", platform, &library, "copartition.node")?;
-    notices::NODE.copy_licenses(workspace, &package)?;
+    packages::NODE.copy_legal_files(workspace, &package)?;
     npm_pack(workspace, &package, destination)
 }
 
@@ -231,7 +231,7 @@ pub fn pack_cli_executable(
     let file_name = executable.file_name().unwrap_or_default().to_string_lossy();
     let package =
         write_platform_package(workspace, "@copartition/cli-", platform, executable, &file_name)?;
-    cli::copy_licenses(workspace, &package)?;
+    cli::copy_legal_files(workspace, &package)?;
     npm_pack(workspace, &package, destination)
 }
 

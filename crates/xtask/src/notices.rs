@@ -9,40 +9,16 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use crate::error::{Error, Result};
-use crate::files::{copy, read, write};
-use crate::process::{capture_stdout, run};
+use crate::error::Result;
+use crate::files::{read, write};
+use crate::json::{array_items, as_str, parse_json};
+use crate::packages::{self, CLI};
+use crate::process::capture_stdout;
 use crate::tool_versions::ToolVersions;
 use crate::workspace::Workspace;
 
-/// A released package that has a notices file.
-pub struct Package {
-    /// Our crate that is compiled into the package.
-    crate_name: &'static str,
-    /// The features that a release enables in addition to the default ones.
-    features: &'static str,
-    /// The directory of the committed notices file.
-    directory: &'static str,
-}
-
-pub const C: Package = Package::new("copartition-capi", "crates/copartition-capi/package");
-pub const CLI: Package = Package {
-    features: "librdkafka",
-    ..Package::new("copartition-cli", "crates/copartition-cli/package")
-};
-pub const NODE: Package = Package::new("copartition-node", "node");
-
-const PACKAGES: [Package; 6] = [
-    C,
-    CLI,
-    Package::new("copartition-embed", "go"),
-    Package::new("copartition-embed", "java"),
-    NODE,
-    Package::new("copartition-python", "python"),
-];
-
 /// The name of the notices file. Maven, Go and npm pack it because it starts with `LICENSE`.
-const FILE_NAME: &str = "LICENSE-THIRD-PARTY";
+pub const FILE_NAME: &str = "LICENSE-THIRD-PARTY";
 
 const LICENSE_TOOL: &str = "cargo-bundle-licenses";
 
@@ -79,9 +55,11 @@ type TextsByCrate = BTreeMap<String, Vec<String>>;
 /// Rewrites each notices file whose list of crates is out of date. With `check`, fails instead.
 pub fn generate(workspace: &Workspace, check: bool) -> Result {
     let mut cached_texts = None;
-    for package in PACKAGES {
+    for package in packages::ALL {
         let file = format!("{}/{FILE_NAME}", package.directory);
-        let linked = package.list_linked_crates(workspace)?;
+        let crates = package.list_linked_crates(workspace)?.into_iter();
+        let linked: BTreeSet<String> =
+            crates.filter(|linked| !linked.is_ours).map(|linked| linked.id).collect();
         let listed: BTreeSet<String> = read(&workspace.path(&file))
             .unwrap_or_default()
             .lines()
@@ -105,33 +83,6 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
         write(&workspace.path(&file), render_notices(&linked, texts)?)?;
     }
     Ok(())
-}
-
-impl Package {
-    const fn new(crate_name: &'static str, directory: &'static str) -> Self {
-        Self { crate_name, features: "", directory }
-    }
-
-    /// Copies our own licenses and the package's notices file into a directory.
-    pub fn copy_licenses(&self, workspace: &Workspace, destination: &Path) -> Result {
-        for license in ["LICENSE-APACHE", "LICENSE-MIT"] {
-            copy(&workspace.path(license), &destination.join(license))?;
-        }
-        copy(&workspace.path(self.directory).join(FILE_NAME), &destination.join(FILE_NAME))
-    }
-
-    /// Returns `NAME VERSION` for each third-party crate that the package links on any platform.
-    fn list_linked_crates(&self, workspace: &Workspace) -> Result<BTreeSet<String>> {
-        let mut cargo = workspace.cargo();
-        cargo.args(["tree", "--locked", "--prefix=none", "--no-dedupe", "--target=all"]);
-        cargo.args(["--features", self.features]);
-        cargo.args(["--edges=normal,no-proc-macro", "--package", self.crate_name]);
-        let tree = capture_stdout(&mut cargo)?;
-
-        // A line is `NAME vVERSION`. For our own crates, their path follows in parentheses.
-        let third_party = tree.lines().filter(|line| !line.contains(" ("));
-        Ok(third_party.map(|line| line.replacen(" v", " ", 1)).collect())
-    }
 }
 
 /// Returns the contents of a notices file. Each distinct text appears once, after the names of the
@@ -158,11 +109,7 @@ fn render_notices(crates: &BTreeSet<String>, texts: &TextsByCrate) -> Result<Str
 /// Installs cargo-bundle-licenses, and returns the texts of every crate that the workspace uses.
 fn collect_texts(workspace: &Workspace) -> Result<TextsByCrate> {
     let version = ToolVersions::load()?.cargo_bundle_licenses;
-    let root = workspace.target_path(&format!("tools/{LICENSE_TOOL}-{version}"));
-    let install = ["install", "--locked", "--debug", LICENSE_TOOL, "--version", &version, "--root"];
-    run(workspace.cargo().args(install).arg(&root))?;
-
-    let mut tool = workspace.command(root.join("bin").join(LICENSE_TOOL));
+    let mut tool = workspace.install_cargo_tool(LICENSE_TOOL, &version)?;
     tool.args(["--format=json", "--prefer=MIT,Apache-2.0", "--features", CLI.features]);
     let bundle = parse_json(&capture_stdout(&mut tool)?)?;
     let mut cargo = workspace.cargo();
@@ -222,20 +169,6 @@ fn read_notice_file(manifest: &Value) -> Option<String> {
         .into_iter()
         .find_map(|name| read(&manifest_path.with_file_name(name)).ok())?;
     Some(format!("Notice\n\n{}", notice.trim_end()))
-}
-
-fn parse_json(text: &str) -> Result<Value> {
-    serde_json::from_str(text).map_err(|error| Error::with_context("not JSON", error))
-}
-
-/// Returns the elements of a JSON array, or nothing for any other value.
-fn array_items(value: &Value) -> impl Iterator<Item = &Value> {
-    value.as_array().into_iter().flatten()
-}
-
-/// Returns the text of a JSON string, or `""` for any other value.
-fn as_str(value: &Value) -> &str {
-    value.as_str().unwrap_or_default()
 }
 
 #[cfg(test)]

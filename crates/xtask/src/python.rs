@@ -1,4 +1,4 @@
-//! Builds the Python package's wheels with maturin, stages them, and runs the `python` suite.
+//! Builds wheels with maturin, stages the Python library, and runs the `python` suite.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,12 @@ use crate::virtualenv::{self, Requirements};
 use crate::workspace::Workspace;
 use crate::{npm, tools};
 
+/// The directory of the library's Python project.
+pub const LIBRARY: &str = "python";
+
+/// The directory of the topic copier's Python project.
+pub const COPIER: &str = "copier";
+
 /// Builds the wheel, and installs it into `target/stage/venv-bare`.
 ///
 /// That environment has no other package, so the `parity` suite also runs on a CPython for which
@@ -22,7 +28,11 @@ pub fn stage(workspace: &Workspace) -> Result {
     let interpreter = tools::find_default_python()?;
     let python =
         virtualenv::create(workspace, "stage/venv-bare", &interpreter, &Requirements::default())?;
-    build_wheel(workspace, &interpreter, &workspace.target_path("wheels"), &[])?;
+    // `cargo test` turns this feature on, so the analysis crate is compiled once for both.
+    let is_for_tests = workspace.profile() == "dev";
+    let options: &[&str] =
+        if is_for_tests { &["--features=copartition-analysis/schema"] } else { &[] };
+    build_wheel(workspace, LIBRARY, &workspace.target_path("wheels"), options)?;
     install_wheel(workspace, &python)
 }
 
@@ -35,19 +45,24 @@ pub fn stage_with_test_dependencies(workspace: &Workspace) -> Result<PathBuf> {
     Ok(python)
 }
 
-/// Installs the wheel that [`stage`] built into the environment of `python`, without dependencies.
+/// Installs the wheel that [`stage`] built into the environment of `python`.
+pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
+    install_wheel_from(workspace, &workspace.target_path("wheels"), python)
+}
+
+/// Installs the wheel in `directory` into the environment of `python`, without dependencies.
 ///
 /// Does nothing if that build is already installed, because tests may be running in the
 /// environment.
-pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
-    let wheel = find_wheel(&workspace.target_path("wheels"))?;
+pub fn install_wheel_from(workspace: &Workspace, directory: &Path, python: &Path) -> Result {
+    let wheel = find_wheel(directory)?;
     let modified = wheel.metadata().and_then(|metadata| metadata.modified());
     let build_time = format!("{:?}", modified.map_err(|error| error.to_string())?);
 
     // The interpreter's path is `ENVIRONMENT/bin/python`.
     let environment = python.ancestors().nth(2).unwrap_or(python);
     let _lock = lock_directory(environment)?;
-    let stamp = environment.join("wheel.txt");
+    let stamp = environment.join(directory.file_name().unwrap_or_default()).with_extension("txt");
     if read(&stamp).is_ok_and(|installed| installed == build_time) {
         return Ok(());
     }
@@ -62,7 +77,8 @@ pub fn install_wheel(workspace: &Workspace, python: &Path) -> Result {
 /// The tests run on the CPython on `PATH`. With `--full` they instead run on the oldest and the
 /// newest supported version, and with `--all` on every supported version.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
-    let mut staged_pytest = pytest_command(workspace, &stage_with_test_dependencies(workspace)?);
+    let mut staged_pytest =
+        pytest_command(workspace, LIBRARY, &stage_with_test_dependencies(workspace)?);
     if scope == Scope::Quick {
         return run_tests(staged_pytest.args(["-m", "not typecheck"]));
     }
@@ -87,7 +103,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
             let python =
                 create_test_environment(workspace, &directory, &interpreter, kafka_python)?;
             install_wheel(workspace, &python)?;
-            passed += run_tests(&mut pytest_command(workspace, &python))?;
+            passed += run_tests(&mut pytest_command(workspace, LIBRARY, &python))?;
         }
     }
 
@@ -131,11 +147,11 @@ fn run_pyright(workspace: &Workspace) -> Result {
         .arg(workspace.staged_path("venv/bin/python")))
 }
 
-/// Returns the command that runs `python/tests` with the interpreter `python`.
-pub fn pytest_command(workspace: &Workspace, python: &Path) -> Command {
+/// Returns the command that runs the tests of a `project` with the interpreter `python`.
+pub fn pytest_command(workspace: &Workspace, project: &str, python: &Path) -> Command {
     let mut pytest = workspace.command(python);
     // With -P, Python does not import from the working directory.
-    pytest.current_dir(workspace.path("python")).args(["-P", "-m", "pytest", "--quiet"]);
+    pytest.current_dir(workspace.path(project)).args(["-P", "-m", "pytest", "--quiet"]);
     pytest
 }
 
@@ -152,43 +168,49 @@ pub fn create_test_environment(
     virtualenv::create(workspace, directory, interpreter, &requirements)
 }
 
-/// Builds a wheel for this machine, as the only file in `output_directory`.
+/// Builds a project's wheel for this machine, as the only file in `output_directory`.
 pub fn build_wheel(
     workspace: &Workspace,
-    interpreter: &Path,
+    project: &str,
     output_directory: &Path,
     maturin_options: &[&str],
 ) -> Result {
     remove_directory(output_directory)?;
     let mut maturin = workspace.command(virtualenv::create_for_group(workspace, "maturin")?);
     maturin
-        .current_dir(workspace.path("python"))
+        .current_dir(workspace.path(project))
         .env("CARGO_TARGET_DIR", workspace.target_path(""))
         .args(["-m", "maturin", "build", "--quiet", "--profile", workspace.profile()])
         .arg("--interpreter")
-        .arg(interpreter)
+        .arg(tools::find_default_python()?)
         .arg("--out")
         .arg(output_directory)
+        .args(workspace.cargo_options())
         .args(maturin_options);
     if workspace.profile() == "dev" {
-        // With these features, the dependencies are compiled once for the wheel and `cargo test`.
-        maturin.arg("--features=workspace-hack,copartition-analysis?/schema");
+        // With this feature, the dependencies are compiled once for the wheel and `cargo test`.
+        maturin.arg("--features=workspace-hack");
     }
     run(&mut maturin)
 }
 
-/// Builds the three release wheels for `platform`, which must be the target of `workspace`.
+/// Builds a project's three release wheels for `platform`, which must be the target of `workspace`.
 ///
 /// The `abi3` wheel serves every CPython with the GIL, and the `abi3t` wheel serves free-threaded
 /// CPython from 3.15 on. Free-threaded 3.14 has no stable ABI, so it needs a wheel of its own.
-pub fn build_release_wheels(workspace: &Workspace, platform: &Platform, dist: &Path) -> Result {
+pub fn build_release_wheels(
+    workspace: &Workspace,
+    project: &str,
+    platform: &Platform,
+    dist: &Path,
+) -> Result {
     // With a name such as "python3.14t", maturin would use this machine's interpreter even for
     // Windows. The feature is not in the manifest, because then a wheel that is built from source
     // with CPython 3.15 would not work with 3.14.
     let variants: [&[&str]; 3] =
         [&[], &["--interpreter=3.14t"], &["--interpreter=3.15t", "--features=pyo3/abi3t-py315"]];
     for options in variants {
-        run(release_wheel_command(workspace, platform, dist)?.args(options))?;
+        run(release_wheel_command(workspace, project, platform, dist)?.args(options))?;
     }
     Ok(())
 }
@@ -196,12 +218,13 @@ pub fn build_release_wheels(workspace: &Workspace, platform: &Platform, dist: &P
 /// Returns the command that builds a release wheel for `platform` into `dist`.
 fn release_wheel_command(
     workspace: &Workspace,
+    project: &str,
     platform: &Platform,
     dist: &Path,
 ) -> Result<Command> {
     let mut maturin = workspace.command("maturin");
     maturin
-        .current_dir(workspace.path("python"))
+        .current_dir(workspace.path(project))
         .env("CARGO_TARGET_DIR", workspace.target_path(""))
         .args(["build", "--quiet", "--profile", workspace.profile()])
         .args(["--target", &platform.triple, "--out"])
@@ -222,17 +245,17 @@ fn release_wheel_command(
     Ok(maturin)
 }
 
-/// Builds the source distribution, which pip uses on platforms without a wheel.
-pub fn build_sdist(workspace: &Workspace, dist: &Path) -> Result {
+/// Builds a project's source distribution, which pip uses on platforms without a wheel.
+pub fn build_sdist(workspace: &Workspace, project: &str, dist: &Path) -> Result {
     run(workspace
         .command(virtualenv::create_for_group(workspace, "maturin")?)
-        .current_dir(workspace.path("python"))
+        .current_dir(workspace.path(project))
         .args(["-m", "maturin", "sdist", "--out"])
         .arg(dist))
 }
 
 /// Returns the wheel in a directory. Fails unless there is exactly one.
-pub fn find_wheel(directory: &Path) -> Result<PathBuf> {
+fn find_wheel(directory: &Path) -> Result<PathBuf> {
     let entries = std::fs::read_dir(directory).into_iter().flatten().flatten();
     let wheels: Vec<PathBuf> = entries
         .map(|entry| entry.path())

@@ -75,10 +75,14 @@ const STATISTICAL_TESTS: [&str; 7] = [
 ];
 
 /// Runs the tests of a plain `cargo test`, starting with the libraries, and returns how many
-/// passed. `--full` and `--all` add tests that are ignored because they are slow.
+/// passed. A quick run stops after the libraries. `--full` and `--all` add tests that are ignored
+/// because they are slow.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     announce("cargo test: building and testing the libraries");
     let library_result = test_libraries(workspace);
+    if scope == Scope::Quick {
+        return library_result;
+    }
     match &library_result {
         Ok(passed) => announce(&format!("cargo test: {passed} tests of the libraries passed")),
         Err(_) => announce("cargo test: the tests of the libraries FAILED"),

@@ -3,8 +3,8 @@
 /// The extent of a test run. For a given suite, each scope includes the tests of the smaller ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Scope {
-    /// No flag: the check before each commit. It tests Rust, Python, Node.js and C, in the versions
-    /// on `PATH`.
+    /// No flag: the check before each commit. It tests the core and its bindings for Python,
+    /// Node.js and C, in the versions on `PATH`.
     Quick,
     /// `--only`: the named suites, including their tests that need Java, Go or librdkafka.
     Named,

@@ -10,7 +10,7 @@ use crate::error::{Error, Result, fail_if_any};
 use crate::files::remove_directory;
 use crate::steps::run_step;
 use crate::workspace::Workspace;
-use crate::{c, cli, java, node, python, tools};
+use crate::{c, cli, copier, java, node, python, tools};
 
 /// A package that can be installed in `target/stage/`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,13 +23,15 @@ pub enum StagedPackage {
     C,
     /// The Python wheel, in an otherwise empty virtual environment.
     Python,
+    /// The topic copier's wheel, which is not installed yet.
+    Copier,
     /// The npm package, in an otherwise empty project.
     Node,
 }
 
 impl StagedPackage {
     /// One package for each installation directory.
-    pub const ALL: &[Self] = &[Self::Cli, Self::C, Self::Python, Self::Node];
+    pub const ALL: &[Self] = &[Self::Cli, Self::C, Self::Python, Self::Copier, Self::Node];
 
     /// Builds and installs the package.
     ///
@@ -44,6 +46,7 @@ impl StagedPackage {
             Self::CliWithKafka => cli::stage_with_kafka(workspace),
             Self::C => c::stage(workspace),
             Self::Python => python::stage(workspace),
+            Self::Copier => copier::stage(workspace),
             Self::Node => node::stage(workspace),
         }
     }
@@ -58,6 +61,7 @@ impl StagedPackage {
             Self::Cli | Self::CliWithKafka => "bin",
             Self::C => "c",
             Self::Python => "venv-bare",
+            Self::Copier => copier::WHEEL_DIRECTORY,
             Self::Node => "node",
         }
     }
@@ -68,6 +72,7 @@ impl StagedPackage {
             Self::CliWithKafka => "the CLI, with live topics",
             Self::C => "the C library",
             Self::Python => "the Python wheel",
+            Self::Copier => "the topic copier",
             Self::Node => "the npm package",
         }
     }

@@ -17,8 +17,8 @@ use crate::staging::{StagedPackage, StagingCache};
 use crate::steps::announce;
 use crate::workspace::Workspace;
 use crate::{
-    broker, c, cli, columns, docs, go, install, java, lean, lint, node, oracle, parity, python,
-    rust, tools, wasm, web,
+    broker, c, cli, columns, copier, docs, go, install, java, lean, lint, node, oracle, parity,
+    python, rust, tools, wasm, web,
 };
 
 /// A test suite that can be selected with `--only`.
@@ -39,6 +39,7 @@ pub enum Suite {
     /// `--all` adds their old versions.
     Oracle,
     /// Runs `cargo test` for every crate, which includes generated files and the CLI's snapshots.
+    /// The plain command tests only the core and the C binding.
     Rust,
     /// Installs from a checkout and a git URL, with each language's package managers and CMake.
     Install,
@@ -47,14 +48,16 @@ pub enum Suite {
     Web,
     /// Runs `cargo xtask lint`, then checks rustdoc, dependencies, workflows and the no_std build.
     Lint,
-    /// Tests the Python package. `--full` uses the oldest and the newest CPython.
+    /// Tests the Python package, also optimized. `--full` uses the oldest and the newest CPython.
     Python,
-    /// Tests the Node.js package. `--full` adds bundlers and the clients on librdkafka.
+    /// Tests the Node.js package, also optimized. `--full` adds bundlers and the clients on librdkafka.
     Node,
     /// Tests the jar with kafka-clients 3 and 4, and runs its linters.
     Java,
     /// Tests the Go modules, also with the race detector, and runs their linters.
     Go,
+    /// Tests the topic copier without a broker.
+    Copier,
     /// Runs every code snippet in the README and the docs.
     Docs,
     /// Tests the installed C library (compilers, valgrind, sanitizers, CMake) and the librdkafka
@@ -95,6 +98,7 @@ impl Suite {
             Self::Broker => &[tools::find_java, tools::find_go],
             Self::C
             | Self::Columns
+            | Self::Copier
             | Self::Docs
             | Self::Install
             | Self::Lint
@@ -109,7 +113,7 @@ impl Suite {
 
     /// Returns the packages that must be staged before the suite starts.
     fn required_packages(self, scope: Scope) -> &'static [StagedPackage] {
-        use StagedPackage::{C, Cli, CliWithKafka, Node, Python};
+        use StagedPackage::{C, Cli, CliWithKafka, Copier, Node, Python};
 
         match self {
             // A quick run does not stage the CLI.
@@ -123,8 +127,9 @@ impl Suite {
             Self::C => &[C],
             Self::Python | Self::Columns => &[Python],
             Self::Node | Self::Install => &[Node],
-            Self::Parity | Self::Docs => StagedPackage::ALL,
-            Self::Broker => &[CliWithKafka, C, Python, Node],
+            Self::Copier => &[Python, Copier],
+            Self::Parity | Self::Docs => &[Cli, C, Python, Node],
+            Self::Broker => &[CliWithKafka, C, Python, Copier, Node],
         }
     }
 
@@ -154,6 +159,7 @@ impl Suite {
             Self::Columns => columns::test(workspace, all),
             Self::Node if scope == Scope::Quick => node::test(workspace, scope),
             Self::Node => Ok(node::test(workspace, scope)? + lean::test_node(workspace)?),
+            Self::Copier => copier::test(workspace),
             Self::Java => java::test(workspace),
             Self::Go => go::test(workspace, scope),
             Self::Oracle => oracle::test(workspace, all),
@@ -324,8 +330,8 @@ fn quick_footer() -> String {
         "`cargo xtask test --full` adds what this run left out:",
         &format!("the suites {}", added_suites.join(", ")),
         "parity of the CLI, Java and Go, and parity with kafka-python 2",
-        "more seeds and larger inputs in the Rust tests",
-        "type checkers, and the packages without the topic analysis functions",
+        "the Rust tests of the tools (also with `--only rust`), more seeds and larger inputs",
+        "type checkers, and optimized packages without the topic analysis functions",
         "other versions of Python, bundlers, and copartition-rdkafka",
     ]
     .join("\n  - ")

@@ -12,6 +12,7 @@ use crate::error::{Error, Result};
 #[serde(rename_all = "kebab-case")]
 pub struct ToolVersions {
     pub cargo_bundle_licenses: String,
+    pub cargo_cyclonedx: String,
     pub python: PythonPackages,
     pub go: GoModules,
     pub maven: MavenArtifacts,

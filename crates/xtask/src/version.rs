@@ -3,6 +3,7 @@
 use crate::error::Result;
 use crate::files::{read, write};
 use crate::process::run;
+use crate::sbom;
 use crate::workspace::Workspace;
 
 /// The files that spell out the version, either for readers or because a tool requires that. All
@@ -49,13 +50,14 @@ pub fn set_version(workspace: &Workspace, version: &str) -> Result {
         write(&changelog, changes.replacen("\n## ", &format!("{heading}\n## "), 1))?;
     }
 
-    // Update the lock files and the generated C header, which also contain the version.
+    // Update the lock files, the SBOMs and the generated C header, which also contain the version.
     for manifest in ["Cargo.toml", "fuzz/Cargo.toml"] {
         let update = ["update", "--workspace", "--manifest-path", manifest];
         run(workspace.cargo().args(update))?;
     }
     let update_lock_file = ["install", "--package-lock-only", "--offline"];
     run(workspace.command("npm").current_dir(workspace.path("node")).args(update_lock_file))?;
+    sbom::generate(workspace, false)?;
     let generate_header =
         ["test", "--package", "copartition-capi", "--test", "integration", "generated::"];
     run(workspace.cargo().args(generate_header).env("SNAPSHOTS", "overwrite"))

@@ -24,6 +24,13 @@ const IGNORED_VARIABLES: [&str; 9] = [
     "PYTHONWARNINGS",
 ];
 
+/// The cargo options of the full tests, which spend far longer in these two crates than it takes to
+/// optimize them. For the demo and the quick tests it is the other way round.
+const FULL_TEST_OPTIONS: [&str; 2] = [
+    "--config=profile.dev.package.copartition-analysis.opt-level=1",
+    "--config=profile.dev.package.copartition-input.opt-level=1",
+];
+
 /// The location of the checkout, together with the cargo profile and the target to build with.
 #[derive(Clone)]
 pub struct Workspace {
@@ -165,8 +172,21 @@ impl Workspace {
     pub fn cargo(&self) -> Command {
         let cargo = std::env::var_os("CARGO").map_or_else(|| "cargo".into(), PathBuf::from);
         let mut command = self.command(cargo);
-        command.env("CARGO_TARGET_DIR", self.target_path(""));
+        command.env("CARGO_TARGET_DIR", self.target_path("")).args(self.cargo_options());
         command
+    }
+
+    /// Returns the options that every build needs, so that it shares its crates with the others.
+    pub fn cargo_options(&self) -> &'static [&'static str] {
+        if self.full_tests { &FULL_TEST_OPTIONS } else { &[] }
+    }
+
+    /// Compiles a tool from crates.io into `target/tools/`, once, and returns a command for it.
+    pub fn install_cargo_tool(&self, name: &str, version: &str) -> Result<Command> {
+        let root = self.target_path(&format!("tools/{name}-{version}"));
+        let install = ["install", "--locked", "--debug", name, "--version", version, "--root"];
+        run(self.cargo().args(install).arg(&root))?;
+        Ok(self.command(root.join("bin").join(name)))
     }
 
     /// Returns the environment variable, as name and value, that selects the linker which

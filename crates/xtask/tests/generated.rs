@@ -1,6 +1,7 @@
-//! Generates and checks the `package.json` at the root of the checkout, and its entry points.
+//! Generates and checks the `package.json` at the root of the checkout, its entry points, and the
+//! topic copier's build backend.
 //!
-//! They are derived from the npm package in `node/`, because package managers only read the root's
+//! The first two are derived from the npm package in `node/`, because package managers only read the root's
 //! manifest when they install from a git URL. To update the files, run
 //! `SNAPSHOTS=overwrite cargo test -p xtask --test integration generated::`.
 
@@ -50,7 +51,10 @@ fn root_manifest_is_derived_from_the_node_manifest() -> std::io::Result<()> {
     // A module type would apply to every script in the checkout. Releases are packed from `node/`.
     replace(r#""type": "commonjs""#, r#""private": true"#);
     // Without the leading slash, Yarn would pack every directory with this name.
-    replace(r#""index.*", "clients", "runtime""#, r#""/dist", "/node/entries/**""#);
+    replace(
+        r#""index.*", "clients", "runtime", "sbom.cdx.json""#,
+        r#""/dist", "/node/entries/**""#,
+    );
 
     for module in MODULES {
         for extension in ["cjs", "mjs"] {
@@ -91,6 +95,15 @@ try {{
         let esm_source = std::fs::read_to_string(checkout_path(&format!("node/{module}.mjs")))?;
         assert_snapshot(&format!("{entry}.mjs"), format!("{HEADER}\n{esm_source}"));
     }
+    Ok(())
+}
+
+/// A Python package can only use a build backend that is inside its own directory.
+#[test]
+fn copier_has_the_build_backend_of_the_library() -> std::io::Result<()> {
+    let backend = std::fs::read_to_string(checkout_path("python/backend/copartition_backend.py"))?;
+    let header = "# Written by `cargo xtask generate` from python/backend/.\n";
+    assert_snapshot("copier/backend/copier_backend.py", format!("{header}{backend}"));
     Ok(())
 }
 

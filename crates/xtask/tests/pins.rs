@@ -11,7 +11,8 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-const PYTHON_MANIFESTS: [&str; 2] = ["python/pyproject.toml", "crates/xtask/tools/pyproject.toml"];
+const PYTHON_MANIFESTS: [&str; 3] =
+    ["copier/pyproject.toml", "python/pyproject.toml", "crates/xtask/tools/pyproject.toml"];
 
 /// A package name and its exact version.
 type Pin = (String, String);

@@ -31,7 +31,8 @@ fn every_test_file_is_compiled() -> Result<()> {
 /// Where git makes no symbolic links, as on Windows, a link becomes a file that holds only a path.
 #[test]
 fn published_packages_have_copies_of_the_licenses_instead_of_symlinks() -> Result<()> {
-    let mut packages = Vec::from(["go", "java", "python"].map(|directory| root().join(directory)));
+    let mut packages =
+        Vec::from(["copier", "go", "java", "python"].map(|directory| root().join(directory)));
     for package in list_directory(&root().join("crates"))? {
         let manifest = fs::read_to_string(package.join("Cargo.toml"));
         if manifest.is_ok_and(|text| !text.contains("publish = false")) {

@@ -28,7 +28,6 @@ __all__ = [
     "Error",
     "KeyTypeError",
     "LibrdkafkaPlugin",
-    "Login",
     "Partitioner",
     "PartitionerInfo",
     "Settings",
@@ -257,41 +256,6 @@ class KeyTypeError(TypeError):
     key_type
     """
     code: str
-
-@final
-class Login:
-    """The user's Kafka client properties, translated for librdkafka, and their OAuth token command."""
-    def __new__(
-        cls,
-        files: Sequence[str],
-        pairs: Sequence[str],
-        token_command: str | None,
-        timeout: int,
-        token_flag: str,
-    ) -> Self: ...
-    @property
-    def given_names(self) -> list[str]:
-        """The names of the properties as the user wrote them, before the translation."""
-    def settings(self) -> list[tuple[str, str, bool, bool]]:
-        """Returns `(name, value, is_from_file, is_essential)` for each librdkafka setting.
-
-        An essential setting decides where to connect, as whom, or what is read.
-        """
-    def token(self, _config: str | None) -> tuple[str, float, str, dict[str, str]]:
-        """Returns `(token, expiry, principal, extensions)`, as confluent-kafka's `oauth_cb` must.
-
-        The expiry, in seconds since 1970, decides when librdkafka asks again. The principal is "".
-        """
-    def renew_token(self) -> None:
-        """Runs the token command if a renewal is due, and waits for a valid token or for a signal."""
-    def token_failure(self) -> str | None:
-        """Returns the token command's error, if that is the reason why there is no valid token."""
-    def is_running_out(self, within_ms: int) -> bool:
-        """Returns whether the token expires within `within_ms`, and its renewal has failed so far."""
-    def explained(self, why: str) -> str:
-        """Returns a librdkafka error message with a hint added, and with OAuth tokens removed."""
-    def close(self) -> None:
-        """Stops the token command, so that a client does not wait for it when it is destroyed."""
 
 @final
 class LibrdkafkaPlugin:

@@ -11,7 +11,7 @@ elseif(URL)
   FetchContent_Declare(copartition GIT_REPOSITORY "${URL}" GIT_TAG "${COMMIT}")
   FetchContent_MakeAvailable(copartition)
 else()
-  find_package(copartition 0.3.0 CONFIG REQUIRED)
+  find_package(copartition 0.4.0 CONFIG REQUIRED)
 endif()
 
 add_executable(place_key_shared ../../../examples/c/place_key.c)

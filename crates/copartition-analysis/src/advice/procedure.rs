@@ -282,7 +282,7 @@ fn describe_delete_deadline(settings: &TopicSettings) -> String {
 }
 
 const INSTALL_COPIER: &str =
-    "To install the copier from copartition's source: pip install \"CHECKOUT/python[copy]\"";
+    "To install the copier from copartition's source: pip install CHECKOUT/python CHECKOUT/copier";
 
 fn measure_outage(uses_copier: bool) -> Instruction {
     if !uses_copier {

@@ -6,11 +6,10 @@
 //! `copartition_analysis`, and returns an [`AnalysisOutput`], from which Python builds the result
 //! object.
 //!
-//! [`login`], [`place_records`] and [`input_note`] serve the topic copier, `copartition.copy`.
+//! [`place_records`] and [`input_note`] serve the topic copier, which is in `copier/`.
 
 mod arrow_blocks;
 mod cell;
-pub(crate) mod login;
 mod options;
 mod records;
 

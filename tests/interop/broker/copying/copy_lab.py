@@ -28,8 +28,8 @@ from kafka_broker import Broker
 from topic import Topic
 from waiting import wait_until
 
-from copartition.copy.__main__ import main
-from copartition.copy._write.writer import Writer
+from copartition_copier._main import main
+from copartition_copier._write.writer import Writer
 
 START = 1_700_000_000_000
 COMPACT = {"cleanup.policy": "compact"}

@@ -4,15 +4,15 @@ import contextlib
 import io
 import multiprocessing
 
-from copartition.copy.__main__ import main
-from copartition.copy._commands import copier
-from copartition.copy._kafka import reader
-from copartition.copy._write.writer import Writer
+from copartition_copier._commands import copier
+from copartition_copier._kafka import reader
+from copartition_copier._main import main
+from copartition_copier._write.writer import Writer
 
 # A fork of a server that has the modules starts much faster than a new interpreter.
 _PROCESSES = multiprocessing.get_context("forkserver")
 _PROCESSES.set_forkserver_preload(
-    ["copartition.copy._commands.check", "copartition.copy._commands.copier"]
+    ["copartition_copier._commands.check", "copartition_copier._commands.copier"]
 )
 
 

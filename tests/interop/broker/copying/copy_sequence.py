@@ -10,7 +10,7 @@ from copy_lab import Lab, java
 from copy_truth import WEEK, Side, Truth, Write
 from waiting import wait_until
 
-from copartition.copy._shared.options import ALLOW_CHOICES
+from copartition_copier._shared.options import ALLOW_CHOICES
 
 CONFIGS = {
     "plain": {},

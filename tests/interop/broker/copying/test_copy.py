@@ -27,8 +27,8 @@ from copy_lab import (
 from kafka import KafkaProducer
 from waiting import wait_until
 
-from copartition.copy._kafka.cluster import Cluster
-from copartition.copy._kafka.login import Login
+from copartition_copier._kafka.cluster import Cluster
+from copartition_copier._kafka.login import Login
 
 SMALL_STEPS = ("--transaction-records", "10")
 NOISE = random.Random(1).randbytes(1_500_000)

@@ -7,8 +7,8 @@ import pytest
 from copy_lab import Lab, Record, after_first_transaction, by_key
 from kafka.record import MemoryRecords
 
-from copartition.copy._kafka import cluster, reader
-from copartition.copy._kafka.cluster import Cluster
+from copartition_copier._kafka import cluster, reader
+from copartition_copier._kafka.cluster import Cluster
 
 # A codec's index is its number in the attributes of a batch.
 CODECS = ["none", "gzip", "snappy", "lz4", "zstd"]

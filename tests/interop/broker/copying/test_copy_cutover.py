@@ -11,11 +11,11 @@ from confluent_kafka import Producer
 from copy_lab import COMPACT, START, Lab, Record, after_first_transaction, numbered
 from waiting import wait_until
 
-from copartition.copy._commands import copier
-from copartition.copy._kafka import reader
-from copartition.copy._kafka.cluster import Cluster
-from copartition.copy._kafka.login import Login
-from copartition.copy._shared import rounds
+from copartition_copier._commands import copier
+from copartition_copier._kafka import reader
+from copartition_copier._kafka.cluster import Cluster
+from copartition_copier._kafka.login import Login
+from copartition_copier._shared import rounds
 
 LEFTOVERS = ("--check", "--dry-run")
 NEWER, DELAYED = Record(b"k", b"newer", 0, START + 50), Record(b"k", b"delayed", 1, START + 40)

@@ -29,9 +29,9 @@ from kafka_broker import cluster_at
 from topic import Topic
 from waiting import wait_until
 
-from copartition.copy._kafka import reader
-from copartition.copy._kafka.cluster import Cluster
-from copartition.copy._kafka.login import Login
+from copartition_copier._kafka import reader
+from copartition_copier._kafka.cluster import Cluster
+from copartition_copier._kafka.login import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 RECORDS, KILLS = (1_000_000, 20) if IS_FULL else (10_000, 4)

@@ -47,7 +47,7 @@ def test_a_copy_to_many_partitions_is_continued(count):
 def test_a_topic_above_the_limit_is_refused_before_anything_is_written(broker):
     lab = Lab(broker.bootstrap_servers)
     old, at_limit, above_limit = lab.topic(2, numbered(0, 30)), lab.topic(3), lab.topic(4)
-    with mock.patch("copartition.copy._commands.copier.MAX_PARTITIONS", 3):
+    with mock.patch("copartition_copier._commands.copier.MAX_PARTITIONS", 3):
         assert "at most 3 partitions, got 4" in lab.refusal(old, above_limit)
         assert "at most 3 partitions, got 4" in lab.refusal(old, above_limit, "--dry-run")
         lab.run(old, at_limit)

@@ -26,9 +26,9 @@ from copy_lab import START, Lab, Record, after_first_transaction, by_key, number
 from kafka_broker import Broker, jars
 from waiting import wait_until
 
-from copartition.copy._kafka import reader
-from copartition.copy._kafka.cluster import Cluster
-from copartition.copy._kafka.login import Login
+from copartition_copier._kafka import reader
+from copartition_copier._kafka.cluster import Cluster
+from copartition_copier._kafka.login import Login
 
 IS_FULL = os.environ.get("COPARTITION_ALL") == "true"
 SECURED = """\
@@ -53,9 +53,9 @@ PERMISSION = re.compile(r"(\w+) on the (topic|group|transactional id) ([\w+-]+)"
 # This copy waits inside of its first transaction until its terminal has closed.
 ON_TERMINAL = """
 import contextlib, fcntl, os, signal, sys, termios
-from copartition.copy.__main__ import main
-from copartition.copy._shared.console import print_note
-from copartition.copy._write.writer import Writer
+from copartition_copier._main import main
+from copartition_copier._shared.console import print_note
+from copartition_copier._write.writer import Writer
 
 def advance_later(*arguments, advance=Writer._update_ends):
     print_note("waiting")
@@ -73,8 +73,8 @@ sys.exit(main(sys.argv[2:]))
 # second argument counts the loggers: 1 is the sample's, and 2 is the reader's.
 INTERRUPT_LOGGER = """
 import signal, sys
-from copartition.copy.__main__ import main
-from copartition.copy._kafka.codecs import CodecLog
+from copartition_copier._main import main
+from copartition_copier._kafka.codecs import CodecLog
 
 loggers = set()
 

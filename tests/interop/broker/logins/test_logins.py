@@ -14,8 +14,8 @@ from login_files import CONNECTS, JAAS_FILE, NEEDS_A_SETTING, NEEDS_A_STEP, REFU
 from secured import ALLOWED_URLS, SECRET
 from staged import CLI
 
-from copartition.copy._kafka.login import Login
-from copartition.copy._shared.console import CopyError
+from copartition_copier._kafka.login import Login
+from copartition_copier._shared.console import CopyError
 
 # There is no proxy, and none of the user's own clusters.
 ENVIRONMENT = {"KCAT_CONFIG": "", "PASSWORD": SECRET}

@@ -16,7 +16,7 @@ from staged import CLI
 from test_watch import watching
 from waiting import wait_until
 
-from copartition.copy.__main__ import main
+from copartition_copier._main import main
 
 # It prints an unsigned JWT, and notes its expiry. It fails if the file `down` exists, and hangs
 # with `stuck`. With `unnamed`, each token has a new principal, like AWS's role without a session
