@@ -115,10 +115,23 @@ function named(value, without, by) {
   )
 }
 
-// WebAssembly has its own logarithm, whose last bits differ. The native module must be exact.
-const isNative = process.report.getReport().sharedObjects.some((it) => it.endsWith('copartition.node'))
-const round = (_, it) => (typeof it === 'number' && it % 1 ? +it.toPrecision(10) : it)
-const rounded = (document) => (isNative ? document : JSON.parse(JSON.stringify(document), round))
+// The last bits of a probability depend on the math library, which differs between builds: some use
+// the system's, and others the crate libm.
+const PROBABILITY_FIELDS = ['p', 'chance']
+const MAX_RELATIVE_ERROR = 1e-12
+
+/** Replaces each probability in `actual` with the one in `expected`, if the two are close enough. */
+function alignProbabilities(actual, expected) {
+  if (actual === null || typeof actual !== 'object') return
+  for (const [name, value] of Object.entries(actual)) {
+    const wanted = expected?.[name]
+    if (PROBABILITY_FIELDS.includes(name) && typeof value === 'number' && typeof wanted === 'number') {
+      if (Math.abs(value - wanted) <= MAX_RELATIVE_ERROR * wanted) actual[name] = wanted
+    } else {
+      alignProbabilities(value, wanted)
+    }
+  }
+}
 
 test("every answer is the same as the command's document", () => {
   for (const it of cases) {
@@ -127,7 +140,9 @@ test("every answer is the same as the command's document", () => {
       continue
     }
     const expected = named(JSON.parse(read(`expected/${it.name}.json`)), it.without)
-    assert.deepEqual(rounded(named(answer(it), it.without)), rounded(expected), it.name)
+    const actual = named(answer(it), it.without)
+    alignProbabilities(actual, expected)
+    assert.deepEqual(actual, expected, it.name)
   }
   assert.ok(cases.length >= 60, `only ${cases.length} cases`)
   assert.equal(new Set(cases.map((it) => it.function)).size, 11)
