@@ -1,5 +1,5 @@
-// Short bytes and numbers reach the native module through a buffer that all calls reuse, and strings
-// as an argument. Both ways must give the same result for the same bytes, whatever came before.
+// Most keys reach the native module through a request, a buffer that all calls reuse, and long keys as
+// an argument. Both ways must give the same result for the same bytes, whatever came before.
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
@@ -12,6 +12,14 @@ const javaMurmur2 = requireDev('kafkajs/src/producer/partitioners/default/murmur
 const { partition, Partitioner } = copartition
 const COUNT = 9973
 const LONG = { keyFormat: 'long' }
+const BOOLEAN = { keyFormat: 'boolean' }
+// The longest `Uint8Array` and the longest string, in UTF-16 code units, that a request takes.
+const MAX_BYTES = 8192
+const MAX_UNITS = 1022
+// The longest string for which the reader of a batch's elements has room at first.
+const MAX_ELEMENT_UNITS = 170
+// The longest result of a serializer that is copied byte by byte.
+const MAX_COPIED_BYTES = 40
 const java = new Partitioner('java', COUNT)
 const partitionMetadata = Array.from({ length: COUNT }, (_, partitionId) => ({
   partitionId,
@@ -54,18 +62,120 @@ function outcome(call, ...args) {
 const javaFunctions = [...keyFunctions('java'), ...hashFunctions]
 const placeLikeJava = (bytes) => (javaMurmur2(bytes) & 0x7fffffff) % COUNT
 
-test('bytes of every length around the limit of the buffer are read whole, and no further', () => {
-  const text = Array.from({ length: 1100 }, (_, index) => (index * 7) % 10).join('')
+/** Returns the lengths from `limit + 8` down to `limit - 8`. */
+const lengthsAround = (limit) => Array.from({ length: 17 }, (_, index) => limit + 8 - index)
+
+const digits = Array.from({ length: MAX_BYTES + 8 }, (_, index) => (index * 7) % 10).join('')
+
+test('keys around the limits of a request are read whole, and no further', () => {
   const functions = [...javaFunctions, ...dropIns('java')]
   // Each key is shorter than the previous one, whose end is still in the buffer.
-  for (let length = text.length; length >= 0; length--) {
-    const key = text.slice(text.length - length)
+  for (const length of [MAX_BYTES, MAX_UNITS, 25, 8].flatMap(lengthsAround)) {
+    const key = digits.slice(digits.length - length)
     const bytes = Buffer.from(key)
     for (const call of functions) assert.equal(call(bytes), call(key), `${length} bytes`)
-    if (length < 40 || Math.abs(length - 1024) < 3) {
-      assert.equal(java.partition(bytes), placeLikeJava(bytes), `${length} bytes`)
+    assert.equal(java.partition(bytes), placeLikeJava(bytes), `${length} bytes`)
+  }
+})
+
+test('text around the limits is read whole, however wide its characters are', () => {
+  for (const units of [MAX_UNITS, MAX_ELEMENT_UNITS].flatMap(lengthsAround)) {
+    for (const key of ['語'.repeat(units), `${'a'.repeat(units - 2)}😀`]) {
+      const expected = placeLikeJava(Buffer.from(key))
+      assert.equal(java.partition(key), expected, `${units} units`)
+      // The native module reads each element of a short iterable.
+      assert.deepEqual(java.partitionBatch(new Set([key])), [expected], `${units} units`)
     }
   }
+})
+
+test('a lone surrogate is refused on both sides of the limit, but a drop-in replaces it', () => {
+  const [kafkajs] = dropIns('java')
+  for (const units of lengthsAround(MAX_UNITS)) {
+    const key = `${'a'.repeat(units - 1)}\ud83d`
+    assert.throws(() => java.partition(key), { code: 'key_type' }, `${units} units`)
+    assert.equal(kafkajs(key), placeLikeJava(Buffer.from(key)), `${units} units`)
+  }
+})
+
+test('a schema id is prefixed to a payload of any length', () => {
+  const prefix = Buffer.from('00fffffffe', 'hex')
+  for (const length of [MAX_BYTES, MAX_UNITS, MAX_COPIED_BYTES, 8].flatMap(lengthsAround)) {
+    const text = digits.slice(digits.length - length)
+    const expected = Buffer.concat([prefix, Buffer.from(text)])
+    for (const payload of [text, Buffer.from(text)]) {
+      const key = copartition.key.schemaIdPrefix(2 ** 32 - 2, payload)
+      assert.deepEqual(key, expected, `${length} bytes`)
+    }
+  }
+})
+
+test('a serialized key is not changed by later calls', () => {
+  const { int, long, schemaIdPrefix } = copartition.key
+  const keys = [long(-2), int(7), schemaIdPrefix(7, 'a'), schemaIdPrefix(7, 'a'.repeat(200))]
+  java.partition(Buffer.alloc(MAX_BYTES))
+  assert.deepEqual(
+    keys.map((key) => key.toString('hex')),
+    ['fffffffffffffffe', '00000007', '000000000761', `0000000007${'61'.repeat(200)}`],
+  )
+})
+
+test('no call affects the next', () => {
+  const [kafkajs, platformatic] = dropIns('java')
+  const sarama = new Partitioner('sarama', 7)
+  const calls = [
+    () => java.partition('user-3'),
+    () => java.partition('2a', { keyFormat: 'hex' }),
+    () => java.partition(Buffer.from('user-4')),
+    () => java.partition(Buffer.alloc(0)),
+    () => java.partition(null),
+    () => java.partition(42),
+    () => java.partition(43, LONG),
+    () => java.partition(44n, { keyFormat: 'int' }),
+    () => java.partition(true, BOOLEAN),
+    () => java.partition(false, BOOLEAN),
+    () => sarama.partition('user-5'),
+    () => sarama.hash('user-6'),
+    () => copartition.crc32(null),
+    () => copartition.key.long(45n),
+    () => copartition.key.int(46n),
+    () => copartition.key.short(2 ** 15),
+    () => copartition.key.schemaIdPrefix(7, 'a'),
+    () => copartition.key.schemaIdPrefix(8, Buffer.from('bc')),
+    () => copartition.key.schemaIdPrefix(9, null),
+    () => kafkajs('user-7'),
+    () => platformatic('user-8'),
+  ]
+
+  const expected = calls.map((call) => outcome(call))
+  for (const previous of [...calls, () => kafkajs(null)]) {
+    for (const [index, call] of calls.entries()) {
+      outcome(previous)
+      assert.deepEqual(outcome(call), expected[index], `${call} after ${previous}`)
+    }
+  }
+})
+
+test('a sticky partition lasts for 10 ms, also when the time needs more than 32 bits', (t) => {
+  let now = 1_800_000_000_000
+  let draw = 0
+  t.mock.method(Date, 'now', () => now)
+  t.mock.method(Math, 'random', () => ++draw / 2 ** 32)
+  const [kafkajs] = dropIns('java', { unassigned: 'sticky' })
+
+  const first = kafkajs(null)
+  now += 9
+  assert.equal(kafkajs(null), first)
+  now += 1
+  assert.notEqual(kafkajs(null), first)
+})
+
+test("a record's own partition must be one that the topic has", () => {
+  const kafkajs = createPartitioner('java')()
+  const place = (own) =>
+    kafkajs({ topic: 'orders', partitionMetadata, message: { partition: own } })
+  assert.deepEqual([0, -0, COUNT - 1].map(place), [0, 0, COUNT - 1])
+  for (const own of [-1, COUNT, 1.5]) assert.throws(() => place(own), { code: 'key_range' })
 })
 
 test('every partitioner gives bytes and numbers the outcome of their text', () => {
