@@ -12,7 +12,7 @@ import { Worker } from 'node:worker_threads'
 import * as analysis from 'copartition'
 import { key, Partitioner, partition } from 'copartition'
 import { acceptedName } from './accepted_name.mjs'
-import { requireDev, vectors } from './checkout.mjs'
+import { hasAnalysis, requireDev, vectors } from './checkout.mjs'
 
 const arrow = requireDev('apache-arrow')
 const { makeData, makeVector, vectorFromArray } = arrow
@@ -216,7 +216,7 @@ test('vectors and tables are columns', () => {
   assert.deepEqual(java.partitionBatch(table.getChild('n'), { keyFormat: 'int' }), [0, 3])
 })
 
-test('the analysis takes the same columns', () => {
+test('the analysis takes the same columns', { skip: !hasAnalysis }, () => {
   const keys = Array.from({ length: 5000 }, (_, n) => (n % 50 ? `user-${n % 777}` : null))
   const observed = keys.map((key) => partition(key, 12, 'librdkafka') ?? 3)
   const weights = keys.map((_, n) => n % 5)
@@ -600,6 +600,7 @@ test('a map, an object, a stream, a file and a struct are not read as keys', asy
       for (const call of ['partitionBatch', 'hashBatch', 'countBatch']) {
         assert.throws(() => java[call](keys, options), { code: 'key_type' })
       }
+      if (!hasAnalysis) continue
       assert.throws(() => analysis.spread(keys, 6, 'java', options), { code: 'key_type' })
       assert.throws(() => analysis.identify(keys, [2, 5], 6, options), { code: 'key_type' })
       assert.throws(() => analysis.plan({ partitions: 6, to: 8, keys, ...options }), { code: 'key_type' })

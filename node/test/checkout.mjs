@@ -13,3 +13,6 @@ export const vectors = join(root, 'tests/vectors')
 
 /** Loads a package that `npm ci` has installed in `node/`. */
 export const requireDev = createRequire(join(root, 'node/package.json'))
+
+/** False in the run on the optimized build, which has no topic analysis functions. */
+export const hasAnalysis = process.env.COPARTITION_LEAN_TESTS === undefined

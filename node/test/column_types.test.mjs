@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Partitioner, verify } from 'copartition'
-import { requireDev } from './checkout.mjs'
+import { hasAnalysis, requireDev } from './checkout.mjs'
 
 const arrow = requireDev('apache-arrow')
 const java = new Partitioner('java', 1000)
@@ -103,6 +103,7 @@ function* generateWithReusedBuffer(select) {
 test('a generator that reuses one buffer gives the partition of each key', () => {
   const keys = () => generateWithReusedBuffer(({ key }) => key)
   assert.deepEqual([...new Partitioner('java', 6).partitionBatch(keys())], PARTITIONS)
+  if (!hasAnalysis) return
   assert.equal(verify(keys(), PARTITIONS, 6).rightRecords, 6)
   const records = generateWithReusedBuffer((record) => ({ ...record }))
   assert.equal(verify(records, 6).rightRecords, 6)

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { explain, key, murmur2, Partitioner, partition, plan, spread, verify } from 'copartition'
-import { requireDev, vectors } from './checkout.mjs'
+import { hasAnalysis, requireDev, vectors } from './checkout.mjs'
 
 const arrow = requireDev('apache-arrow')
 const kafkajsMurmur2 = requireDev('kafkajs/src/producer/partitioners/default/murmur2')
@@ -70,10 +70,12 @@ function assertEveryCallRefuses(value, keyFormat, message, name = 'java') {
   assert.throws(() => partition(value, COUNT, name, options), message)
   assert.throws(() => place.partition(value, options), message)
   assert.throws(() => place.hash(value, options), message)
-  assert.throws(() => verify([value], [0], COUNT, name, options), message)
-  assert.throws(() => spread([value], COUNT, name, options), message)
-  const planOptions = { partitions: COUNT, toPartitioner: name, keys: [value], keyFormat }
-  assert.throws(() => plan(planOptions), message)
+  if (hasAnalysis) {
+    assert.throws(() => verify([value], [0], COUNT, name, options), message)
+    assert.throws(() => spread([value], COUNT, name, options), message)
+    const planOptions = { partitions: COUNT, toPartitioner: name, keys: [value], keyFormat }
+    assert.throws(() => plan(planOptions), message)
+  }
   for (const length of LENGTHS) {
     for (const method of ['partitionBatch', 'hashBatch', 'countBatch']) {
       assert.throws(() => place[method](Array(length).fill(value), options), message)
@@ -202,8 +204,10 @@ test('Spring Cloud Stream 5.0 refuses the format of an object, and takes a Strin
     assert.throws(() => spring.partition(value), /only that of a String/)
     assert.throws(() => spring.hash(value), /only that of a String/)
   }
-  const explained = explain(300, 12, { keyFormat: 'long' }).answers
-  assert.equal(explained.find((it) => it.partitioner === name).partition, null)
+  if (hasAnalysis) {
+    const explained = explain(300, 12, { keyFormat: 'long' }).answers
+    assert.equal(explained.find((it) => it.partitioner === name).partition, null)
+  }
 
   const answers = JSON.parse(readFileSync(join(vectors, 'spring-cloud-stream.json'), 'utf8'))
   const placed = answers.partitions.map((count) => partition(1, count, name, { keyFormat: 'utf8' }))
@@ -219,6 +223,6 @@ test('Debezium takes a UUID, and neither takes nor suggests a format for a numbe
 
   for (const keys of [[42], Int32Array.of(42), arrow.makeVector(Int32Array.of(42))]) {
     assert.throws(() => debezium.partitionBatch(keys), refusal)
-    assert.throws(() => spread(keys, 12, name), refusal)
+    if (hasAnalysis) assert.throws(() => spread(keys, 12, name), refusal)
   }
 })

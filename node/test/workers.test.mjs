@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { test } from 'node:test'
 import { Worker } from 'node:worker_threads'
 import * as copartition from 'copartition'
+import { hasAnalysis } from './checkout.mjs'
 
 function sum(keys, { Partitioner, murmur2 }) {
   const partitioner = new Partitioner('java', 1000)
@@ -45,7 +46,7 @@ test('eight workers at once give what this thread gives', async () => {
   assert.deepEqual((await Promise.all(answers)).flat(), Array(8).fill(wanted))
 })
 
-test('four workers and this thread ask about many records at once', async () => {
+test('four workers and this thread ask about many records at once', { skip: !hasAnalysis }, async () => {
   const ask = ({ identify, partition }) => {
     const keys = Array.from({ length: 50_000 }, (_, at) => `user-${at % 5000}`)
     const observed = keys.map((key) => partition(key, 12, 'librdkafka'))

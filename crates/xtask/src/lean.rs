@@ -39,7 +39,7 @@ const PYTHON_TESTS: [&str; 17] = [
 ];
 
 /// The files in `node/test/` that must pass with the lean npm package.
-const NODE_TESTS: [&str; 12] = [
+const NODE_TESTS: [&str; 13] = [
     "lean.mjs",
     "arrow_extensions.test.mjs",
     "batches.test.mjs",
@@ -50,6 +50,7 @@ const NODE_TESTS: [&str; 12] = [
     "key_formats.test.mjs",
     "keys.test.mjs",
     "partitioner.test.mjs",
+    "request.test.mjs",
     "vectors.test.mjs",
     "workers.test.mjs",
 ];
@@ -91,6 +92,7 @@ pub fn test_node(workspace: &Workspace) -> Result<usize> {
 
     node::prepare_tests(workspace, &project)?;
     let mut node = node::test_command(workspace, &project)?;
+    node.env("COPARTITION_LEAN_TESTS", "1");
     Ok(passed + run_tests(node.args(NODE_TESTS.map(|file| Path::new("test").join(file))))?)
 }
 
