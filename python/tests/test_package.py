@@ -57,7 +57,8 @@ def test_what_takes_long_is_imported_when_it_is_used() -> None:
     program = """
 import sys
 import copartition
-print(*sorted(set(sys.modules) & {'copartition._analysis', 'dataclasses', 'json', 're', 'typing'}))
+slow = {'collections', 'copartition._analysis', 'dataclasses', 'json', 'random', 're', 'typing'}
+print(*sorted(set(sys.modules) & slow))
 copartition.partition('user-3', 6)
 assert copartition.plan(6, to=12).expected_share == 0.5
 assert copartition.results.Plan.__module__ in sys.modules

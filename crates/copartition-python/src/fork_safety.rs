@@ -6,7 +6,7 @@
 //!
 //! - pyo3's `PyOnceLock` and `intern!`, which `clippy.toml` forbids. Use [`OnceValue`] and this
 //!   module's [`intern!`].
-//! - The first import of a module. Use [`find_imported`], or import it with this extension module.
+//! - The first import of a module. Use [`find_imported`], or import it in [`before_fork`].
 
 use std::sync::OnceLock;
 
@@ -14,6 +14,7 @@ use pyo3::panic::PanicException;
 use pyo3::prelude::*;
 use pyo3::types::{IntoPyDict, PyInt, PyMapping, PySequence, PyString, PyTuple, PyType};
 
+use crate::convert::draw::import_random;
 use crate::exports::sticky_cache::StickyCache;
 
 /// A value that is computed on first use, without holding a lock during the computation. If several
@@ -76,12 +77,38 @@ pub(crate) fn find_module<'py>(name: &Bound<'py, PyString>) -> PyResult<Bound<'p
     modules.call_method1(intern!(py, "get"), (name,))
 }
 
+/// Makes Python call [`before_fork`], on the systems that can fork.
+pub(crate) fn register_hook(module: &Bound<'_, PyModule>) -> PyResult<()> {
+    let py = module.py();
+    if let Some(register) = py.import("os")?.getattr_opt("register_at_fork")? {
+        let hooks = [("before", wrap_pyfunction!(before_fork, module)?)].into_py_dict(py)?;
+        register.call((), Some(&hooks))?;
+    }
+    Ok(())
+}
+
+/// Completes each initialization that does hold a lock, or waits for the thread that has begun it.
+/// Doing this when the module is loaded would make the import several times slower.
+#[pyfunction]
+fn before_fork(py: Python<'_>) -> PyResult<()> {
+    static DONE: OnceValue<()> = OnceValue::new();
+    if DONE.get().is_none() {
+        import_random(py)?;
+        initialize_pyo3(py)?;
+        DONE.get_or_init(py, || ());
+    }
+    Ok(())
+}
+
 /// Fills each `PyOnceLock` inside pyo3 that our calls can reach, by using its feature once.
 ///
 /// `python/tests/first_calls.py` has a call for each of them.
-pub(crate) fn initialize_pyo3(py: Python<'_>) -> PyResult<()> {
-    // Catching an exception needs the first of these types.
+fn initialize_pyo3(py: Python<'_>) -> PyResult<()> {
+    // Catching an exception needs this type.
     py.get_type::<PanicException>();
+
+    // pyo3 would panic if this import failed.
+    py.import("collections.abc")?;
     py.get_type::<PyMapping>();
     py.get_type::<PySequence>();
     let _ = PyTuple::empty(py).try_iter()?.size_hint();

@@ -79,8 +79,7 @@ fn draw_from_random_module(py: Python<'_>) -> PyResult<i32> {
     Ok(bits.cast_signed())
 }
 
-/// Returns `random.getrandbits`. The extension module calls this when it is loaded, so that no
-/// assigner [has to import](crate::fork_safety) it.
+/// Returns `random.getrandbits`, and imports its module in the first call.
 pub(crate) fn import_random(py: Python<'_>) -> PyResult<&Bound<'_, PyAny>> {
     static GETRANDBITS: OnceValue<Py<PyAny>> = OnceValue::new();
     if let Some(function) = GETRANDBITS.get() {
