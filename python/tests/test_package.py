@@ -127,3 +127,17 @@ assert isinstance(copartition.confluent.{name}({{}}, topics={{}}), confluent_kaf
 """
     done = run("-c", program)
     assert done.returncode == 0, done.stderr
+
+
+def test_the_first_key_may_be_checked_while_uuid_is_mocked() -> None:
+    program = """
+import contextlib, uuid
+from unittest import mock
+import copartition
+key = uuid.UUID(int=5)
+with mock.patch("uuid.UUID"), contextlib.suppress(TypeError):
+    copartition.partition({}, 6)
+assert copartition.partition(key, 997, key_format="uuid") == copartition.partition(str(key), 997)
+"""
+    done = run("-c", program)
+    assert done.returncode == 0, done.stderr

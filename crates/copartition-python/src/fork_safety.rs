@@ -6,7 +6,7 @@
 //!
 //! - pyo3's `PyOnceLock` and `intern!`, which `clippy.toml` forbids. Use [`OnceValue`] and this
 //!   module's [`intern!`].
-//! - The first import of a module. Use [`find_imported`], or import it in [`before_fork`].
+//! - The first import of a module. Use [`find_class`], or import it in [`before_fork`].
 
 use std::sync::OnceLock;
 
@@ -59,15 +59,17 @@ macro_rules! intern {
 }
 pub(crate) use intern;
 
-/// Returns a module's attribute, or `None` if the program has not imported that module far enough.
+/// Returns a module's class, or `None` if the program has not imported that module far enough, or
+/// has replaced the class with a mock.
 ///
 /// That is enough for a type check, because a class has no instances before it is defined.
-pub(crate) fn find_imported<'py>(
+pub(crate) fn find_class<'py>(
     py: Python<'py>,
     module: &str,
-    attribute: &str,
-) -> PyResult<Option<Bound<'py, PyAny>>> {
-    find_module(&PyString::new(py, module))?.getattr_opt(attribute)
+    name: &str,
+) -> PyResult<Option<Bound<'py, PyType>>> {
+    let attribute = find_module(&PyString::new(py, module))?.getattr_opt(name)?;
+    Ok(attribute.and_then(|attribute| attribute.cast_into().ok()))
 }
 
 /// Returns `sys.modules.get(name)`.

@@ -10,7 +10,7 @@ use pyo3::types::{PyDict, PyFloat, PyList, PyTuple};
 use crate::convert::argument::Argument;
 use crate::convert::error::type_name;
 use crate::convert::integer::Integer;
-use crate::fork_safety::find_imported;
+use crate::fork_safety::find_class;
 
 const INTEGER_HINT: &str = ": use copartition.key.long(42) for a Java Long, or str(42) for text";
 
@@ -167,5 +167,5 @@ fn is_polars_expression(value: &Bound<'_, PyAny>) -> PyResult<bool> {
 
 /// Returns `isinstance(value, module.class)`, without importing the module.
 fn is_instance(value: &Bound<'_, PyAny>, module: &str, class: &str) -> PyResult<bool> {
-    find_imported(value.py(), module, class)?.map_or(Ok(false), |class| value.is_instance(&class))
+    find_class(value.py(), module, class)?.map_or(Ok(false), |class| value.is_instance(&class))
 }

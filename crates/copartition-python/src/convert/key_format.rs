@@ -7,16 +7,16 @@ use copartition::key::{KeyFormat, KeyInput, KeyValue};
 use copartition::{Error, Partitioner};
 use pyo3::ffi;
 use pyo3::prelude::*;
-use pyo3::types::{PyBool, PyFloat, PyInt};
+use pyo3::types::{PyBool, PyFloat, PyInt, PyType};
 
 use crate::convert::error::{input_error, to_py_err};
 use crate::convert::hint::{self, INTEGER_COLUMN_HINT};
 use crate::convert::integer::Integer;
 use crate::convert::text::extract_str;
-use crate::fork_safety::{OnceValue, find_imported, intern};
+use crate::fork_safety::{OnceValue, find_class, intern};
 
 /// The class `uuid.UUID`, once [`is_uuid`] has found it.
-static UUID_CLASS: OnceValue<Py<PyAny>> = OnceValue::new();
+static UUID_CLASS: OnceValue<Py<PyType>> = OnceValue::new();
 
 /// Looks up the key format that the optional `key_format` argument names.
 ///
@@ -185,7 +185,7 @@ pub(crate) fn is_uuid(value: &Bound<'_, PyAny>) -> PyResult<bool> {
     if let Some(class) = UUID_CLASS.get() {
         return value.is_instance(class.bind(py));
     }
-    let Some(class) = find_imported(py, "uuid", "UUID")? else { return Ok(false) };
+    let Some(class) = find_class(py, "uuid", "UUID")? else { return Ok(false) };
     value.is_instance(UUID_CLASS.get_or_init(py, || class.unbind()).bind(py))
 }
 
