@@ -23,7 +23,7 @@ pub fn install_with_library(workspace: &Workspace, python: &Path) -> Result {
     install(workspace, python)
 }
 
-/// Tests the copier with the complete library and with the [lean](crate::lean) one, and returns how
+/// Tests the copier with the complete library and with the [lean] one, and returns how
 /// many tests passed.
 pub fn test(workspace: &Workspace) -> Result<usize> {
     let interpreter = tools::find_default_python()?;
