@@ -12,6 +12,7 @@ import time
 from collections import Counter
 
 import pytest
+from confluent_kafka.admin import AdminClient
 from copy_lab import (
     COMPACT,
     START,
@@ -317,6 +318,8 @@ def test_nothing_is_lost_doubled_or_reordered_by_kills_and_a_restart(lab, own_br
         own_broker.start(1)
         wait_until(lambda: cluster_at(own_broker.port))
     assert copier.returncode == 0
+    # The old client may have seen the partitions without a leader, and librdkafka caches that.
+    lab.admin = AdminClient(lab.config)
     assert "copied 0 records" in lab.run(old, new)
 
     copied = list(read_with_kafka_python(lab, new))
