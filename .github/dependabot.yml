@@ -1,7 +1,7 @@
 # One pull request per ecosystem and month. Run `cargo xtask generate` on it before you merge.
 #
 # Kafka clients are left alone: tests/clients.toml pins the releases whose results are recorded, and
-# the Go adapters require the oldest ones that they support.
+# the Go adapters require the oldest ones that they support. workflows/latest.yml tries new releases.
 version: 2
 updates:
   - package-ecosystem: cargo

@@ -17,6 +17,7 @@ mod install;
 mod jvm;
 mod node_addon;
 mod python;
+mod registry;
 
 const CLIENT_LIST: &str = "tests/clients.toml";
 
@@ -30,7 +31,7 @@ pub struct ClientList {
 /// One version of a Kafka client.
 ///
 /// Unknown fields are ignored here. `cargo test -p oracle` detects misspelled ones.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub struct Client {
     /// The client's name in its package registry.
     pub package: String,
@@ -49,6 +50,9 @@ pub struct Client {
     /// Whether the client takes minutes to build, so that only `--all` runs it.
     #[serde(default)]
     pub slow: bool,
+    /// Whether the package's later releases are out of scope, or are in no registry.
+    #[serde(default)]
+    old: bool,
     #[serde(default)]
     partitioners: Vec<OracleProgram>,
     #[serde(default)]
@@ -75,13 +79,13 @@ pub enum Language {
 }
 
 /// A program in `tests/oracle/` that prints what a client computes for the inputs that it reads.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 struct OracleProgram {
     program: String,
 }
 
 /// A program of the `broker` suite that produces records with the client's own partitioner.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub struct Sender {
     pub program: String,
     /// The partitioner settings. The program runs once with each.
@@ -91,7 +95,7 @@ pub struct Sender {
 
 /// A program of the `broker` suite that produces records with copartition's drop-in partitioner
 /// plugged into the client.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub struct DropIn {
     /// The `NAME` in the file names `drop_in_NAME` (test program) and `NAME_producer` (example).
     pub program: String,
@@ -141,6 +145,18 @@ impl ClientList {
         let newest = self.iter().find(|other| other.package == client.package);
         let is_newest = newest.is_some_and(|newest| newest.version == client.version);
         !client.slow && (is_newest || client.sender.is_some() || client.drop_in.is_some())
+    }
+
+    /// Returns whether this is the first listed version of a package whose releases can be followed:
+    /// it comes from a registry, is not old on purpose, and has a program in `tests/oracle/`.
+    pub fn is_current(&self, client: &Client) -> bool {
+        let first = self
+            .iter()
+            .find(|other| other.package == client.package && other.language == client.language);
+        first.is_some_and(|first| first.version == client.version)
+            && !client.old
+            && !matches!(client.language, Language::Erlang | Language::Php | Language::Ruby)
+            && !client.oracle_programs().is_empty()
     }
 
     /// Returns the clients that match a pattern such as `kafkajs` or `sarama@1.61`. The name may be

@@ -181,6 +181,9 @@ enum Task {
         /// Rewrite these clients' recorded results in `tests/vectors/`.
         #[arg(long)]
         write: bool,
+        /// Run the newest stable release of each current client instead of the listed version.
+        #[arg(long, conflicts_with_all = ["all", "write"])]
+        latest: bool,
     },
 }
 
@@ -221,7 +224,8 @@ fn main() -> ExitCode {
         Task::Embed => embed::regenerate(&workspace),
         Task::Site => site::build(&workspace),
         Task::Picture => picture::take_screenshots(&workspace),
-        Task::Oracle { client, all, write } => oracle::run(&workspace, &client, all, write),
+        Task::Oracle { client, latest: true, .. } => oracle::latest::run(&workspace, &client),
+        Task::Oracle { client, all, write, .. } => oracle::run(&workspace, &client, all, write),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,

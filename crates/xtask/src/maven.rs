@@ -1,9 +1,10 @@
 //! Downloads third-party jars with Maven into `target/tools/`.
 
 use std::path::PathBuf;
+use std::process::Command;
 
-use crate::error::Result;
-use crate::files::{lock_directory, write};
+use crate::error::{Error, Result};
+use crate::files::{lock_directory, read, remove_directory, write};
 use crate::process::run;
 use crate::tools;
 use crate::workspace::Workspace;
@@ -36,8 +37,7 @@ impl Download {
 ///
 /// They become modules of a single project, because Maven takes longer to start than to download.
 pub fn download_jars(workspace: &Workspace, downloads: &[Download]) -> Result {
-    let repository = workspace.target_path(REPOSITORY);
-    let _lock = lock_directory(&repository)?;
+    let _lock = lock_directory(&workspace.target_path(REPOSITORY))?;
     let pending: Vec<&Download> =
         downloads.iter().filter(|download| !download.marker_path().exists()).collect();
     if pending.is_empty() {
@@ -56,13 +56,8 @@ pub fn download_jars(workspace: &Workspace, downloads: &[Download]) -> Result {
                    <artifactId>all</artifactId><version>0</version><packaging>pom</packaging>";
     write(&parent_pom, format!("<project>{project}<modules>{modules}</modules></project>"))?;
 
-    run(workspace
-        .command("mvn")
-        .env("MAVEN_OPTS", tools::FAST_START_JVM_OPTIONS.join(" "))
-        .args(["--quiet", "--batch-mode", "--file"])
-        .arg(parent_pom)
-        .arg(format!("-Dmaven.repo.local={}", repository.display()))
-        .args(["dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=."]))?;
+    let goal = ["dependency:copy-dependencies", "-DincludeScope=runtime", "-DoutputDirectory=."];
+    run(command(workspace).arg("--file").arg(parent_pom).args(goal))?;
 
     for download in pending {
         write(&download.marker_path(), "")?;
@@ -88,4 +83,37 @@ pub fn download_artifact(workspace: &Workspace, coordinates: &str) -> Result<Pat
     let class_path = download.class_path();
     download_jars(workspace, &[download])?;
     Ok(class_path)
+}
+
+/// Returns all published versions of an artifact.
+pub fn list_versions(workspace: &Workspace, group: &str, artifact: &str) -> Result<Vec<String>> {
+    tools::find_java()?;
+    let repository = workspace.target_path(REPOSITORY);
+    let _lock = lock_directory(&repository)?;
+    // To resolve `RELEASE`, Maven saves each repository's list of versions in this directory. It
+    // would use an old list if a repository did not answer.
+    let directory = repository.join(group.replace('.', "/")).join(artifact);
+    remove_directory(&directory)?;
+    let release = format!("-Dartifact={group}:{artifact}:RELEASE:pom");
+    run(command(workspace).args(["dependency:get", &release, "-Dtransitive=false"]))?;
+
+    let mut versions = Vec::new();
+    let files = directory.read_dir().map_err(|error| Error::with_context(artifact, error))?;
+    for path in files.flatten().map(|file| file.path()) {
+        if path.extension().is_some_and(|extension| extension == "xml") {
+            let list = read(&path)?;
+            let elements = list.split("<version>").skip(1);
+            versions.extend(elements.filter_map(|rest| Some(rest.split_once('<')?.0.to_owned())));
+        }
+    }
+    Ok(versions)
+}
+
+/// Returns the command `mvn`, with the local repository [`REPOSITORY`].
+fn command(workspace: &Workspace) -> Command {
+    let mut maven = workspace.command("mvn");
+    maven.env("MAVEN_OPTS", tools::FAST_START_JVM_OPTIONS.join(" "));
+    maven.args(["--quiet", "--batch-mode"]);
+    maven.arg(format!("-Dmaven.repo.local={}", workspace.target_path(REPOSITORY).display()));
+    maven
 }

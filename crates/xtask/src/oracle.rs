@@ -4,6 +4,8 @@
 //! `oracle` crate in `tests/oracle/` runs those programs, and compares their results with
 //! copartition's and with the recorded results in `tests/vectors/`.
 
+pub mod latest;
+
 use std::process::Command;
 
 use serde_json::{Value, json};
@@ -78,14 +80,20 @@ fn prepare_comparison(
     programs.extend(jvm_programs.map_err(|_| "installing clients for the JVM panicked")?);
     failures.extend(jvm_failures);
 
-    let path = workspace.target_path("oracle/programs.json");
+    let mut comparison = comparison_command(workspace, "oracle/programs.json", &programs)?;
+    if all {
+        comparison.arg("--all");
+    }
+    Ok(comparison)
+}
+
+/// Writes the entries of the programs to `target/FILE`, and returns the command that runs them.
+fn comparison_command(workspace: &Workspace, file: &str, programs: &[Value]) -> Result<Command> {
+    let path = workspace.target_path(file);
     write(&path, json!({"programs": programs}).to_string())?;
 
     let mut comparison = workspace.cargo();
     comparison.args(["run", "--quiet", "--package", "oracle", "--"]).arg(path);
-    if all {
-        comparison.arg("--all");
-    }
     Ok(comparison)
 }
 
@@ -99,20 +107,30 @@ fn build_programs(
     let mut entries = Vec::new();
     for client in selected {
         for program in client.oracle_programs() {
-            let path = format!("tests/oracle/{}/{program}", client.language_directory());
+            let path = format!("{}/{program}", program_directory(client));
             let result = match clients.prepare_program(workspace, client, &path) {
                 Err(Error::Failed(message)) => Err(Error::with_context(client, message)),
                 result => result,
             };
             if let Some(command) = failures.record(result) {
-                entries.push(json!({
-                    "package": client.package,
-                    "version": client.version,
-                    "program": program,
-                    "start": command_to_json(&command),
-                }));
+                entries.push(program_entry(client, program, &command));
             }
         }
     }
     entries
+}
+
+/// Returns the directory of the client's programs, relative to the root of the checkout.
+fn program_directory(client: &Client) -> String {
+    format!("tests/oracle/{}", client.language_directory())
+}
+
+/// Returns the entry for `programs.json` which says that `command` starts a client's `program`.
+fn program_entry(client: &Client, program: &str, command: &Command) -> Value {
+    json!({
+        "package": client.package,
+        "version": client.version,
+        "program": program,
+        "start": command_to_json(command),
+    })
 }

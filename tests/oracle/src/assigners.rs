@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 use crate::clients::{Assigners, Client};
-use crate::comparison::{self, Compared, Comparison};
+use crate::comparison::{self, Compared, Comparison, Outcome};
 use crate::programs::{Program, Programs};
 use crate::random_keys::Random;
 use crate::vectors::{self, Sources};
@@ -48,9 +48,8 @@ const KINDS: [Kind; 15] = [
     Kind::new("order", "java_partition_order", "", scripts::order, 20),
 ];
 
-/// Records the committed traces of each client that was built again, and replays fresh ones here;
-/// returns how many clients failed.
-pub(crate) fn compare(clients: &[Client], programs: &Programs) -> Result<usize> {
+/// Records the committed traces of each client that was built again, and replays fresh ones here.
+pub(crate) fn compare(clients: &[Client], programs: &Programs) -> Result<Outcome> {
     let file = &TraceFile::read()?;
     let mut comparisons: Vec<Comparison<'_>> = Vec::new();
     for recorder in recorders(clients, programs)? {
@@ -206,7 +205,10 @@ impl Recorder<'_> {
                 return Err(not_a_run("draws that are not the counter's start"));
             }
         }
-        if kind.made(self.client, &trace) {
+        let text = |member: &str| trace[member].as_str().unwrap_or_default();
+        if self.client.is_running(text("client"), text("version")) {
+            // The recorded traces name the listed version.
+            trace["version"] = json!(self.client.version);
             Ok(trace)
         } else {
             Err(not_a_run("another client or version"))

@@ -43,8 +43,13 @@ pub(crate) struct Client {
     runtime: String,
     #[serde(default)]
     slow: bool,
+    #[serde(default)]
+    old: bool,
     sends: Option<Sends>,
     drop_in: Option<DropIn>,
+    /// The version that is run in the place of `version`, and must give the same answers.
+    #[serde(skip)]
+    pub(crate) release: Option<String>,
 }
 
 /// A program that asks for partitions.
@@ -154,7 +159,15 @@ impl Client {
         format!("tests/oracle/{}/{program}", self.host)
     }
 
-    /// Whether a program's answer names this client and its version. Where the package is out of
+    /// Whether a program's answer names this client and the version that should be running.
+    pub(crate) fn is_running(&self, client: &str, version: &str) -> bool {
+        match &self.release {
+            Some(release) => (client, version) == (&*self.package, &**release),
+            None => self.is_named(client, version),
+        }
+    }
+
+    /// Whether an answer names this client and its listed version. Where the package is out of
     /// reach, a program names its language.
     pub(crate) fn is_named(&self, client: &str, version: &str) -> bool {
         matches!(&*self.host, "erlang" | "php" | "ruby")

@@ -20,9 +20,18 @@ pub(crate) struct Compared {
 /// The name of what is compared, and how.
 pub(crate) type Comparison<'a> = (String, Box<dyn Fn() -> Result<Compared> + Sync + 'a>);
 
-/// Runs all, as many at a time as there are processors, and prints a line for each; returns how many
-/// failed.
-pub(crate) fn run(what: &str, comparisons: &[Comparison<'_>]) -> usize {
+/// The result of several comparisons. The greatest is reported, and its number is the exit status.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Outcome {
+    Same = 0,
+    /// A client gave no answers.
+    Failed = 1,
+    /// A client gave an answer that differs.
+    Different = 2,
+}
+
+/// Runs all, as many at a time as there are processors, and prints a line for each.
+pub(crate) fn run(what: &str, comparisons: &[Comparison<'_>]) -> Outcome {
     let counters: [AtomicUsize; 4] = Default::default();
     let [next, cases, differ, failed] = &counters;
     let work = || {
@@ -33,7 +42,6 @@ pub(crate) fn run(what: &str, comparisons: &[Comparison<'_>]) -> usize {
                     let differences = compared.differences.len();
                     cases.fetch_add(compared.cases, Ordering::Relaxed);
                     differ.fetch_add(differences, Ordering::Relaxed);
-                    failed.fetch_add(usize::from(differences > 0), Ordering::Relaxed);
                     println!("{}", line(name, started.elapsed().as_secs_f32(), &compared));
                 }
                 Err(why) => {
@@ -52,7 +60,11 @@ pub(crate) fn run(what: &str, comparisons: &[Comparison<'_>]) -> usize {
     if !comparisons.is_empty() {
         println!("{cases} {what}, {differ} differ\n");
     }
-    failed
+    match (differ, failed) {
+        (0, 0) => Outcome::Same,
+        (0, _) => Outcome::Failed,
+        _ => Outcome::Different,
+    }
 }
 
 fn line(name: &str, seconds: f32, compared: &Compared) -> String {

@@ -1,9 +1,12 @@
 //! Runs the real clients of `tests/clients.toml`, and compares their answers with `tests/vectors/`
 //! and with copartition.
 //!
-//! `cargo xtask oracle` installs the clients and starts this: `oracle PROGRAMS [--all] [--write]`,
-//! PROGRAMS being a file that says how each program is started. `cargo test -p oracle` checks
-//! `tests/clients.toml` without a client.
+//! `cargo xtask oracle` installs the clients and starts this: `oracle PROGRAMS [OPTIONS]`,
+//! PROGRAMS being a file that says how each program is started. With `--release=VERSION`, those
+//! programs run that version in the place of the listed one. The exit status is 2 if an answer
+//! differs, and 1 after any other failure.
+//!
+//! `cargo test -p oracle` checks `tests/clients.toml` without a client.
 
 #![expect(
     clippy::print_stdout,
@@ -33,30 +36,29 @@ use std::process::ExitCode;
 
 use workspace_hack as _;
 
+use crate::comparison::Outcome;
 use crate::programs::Programs;
 
 type Result<T = ()> = std::result::Result<T, String>;
 
 fn main() -> ExitCode {
-    match run() {
-        Ok(0) => ExitCode::SUCCESS,
-        Ok(failures) => {
-            eprintln!("oracle: {failures} comparisons failed; see above");
-            ExitCode::FAILURE
-        }
-        Err(why) => {
-            eprintln!("oracle: {why}");
-            ExitCode::FAILURE
-        }
-    }
+    let outcome = run().unwrap_or_else(|why| {
+        eprintln!("oracle: {why}");
+        Outcome::Failed
+    });
+    ExitCode::from(outcome as u8)
 }
 
-/// Returns how many comparisons failed.
-fn run() -> Result<usize> {
+fn run() -> Result<Outcome> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let has = |flag: &str| arguments.iter().any(|argument| argument == flag);
-    let programs = arguments.first().ok_or("usage: oracle PROGRAMS [--all] [--write]")?;
-    let (programs, clients) = (Programs::read(programs)?, clients::read()?);
+    let programs =
+        arguments.first().ok_or("usage: oracle PROGRAMS [--all] [--write | --release=VERSION]")?;
+    let (programs, mut clients) = (Programs::read(programs)?, clients::read()?);
+    let release = arguments.iter().find_map(|argument| argument.strip_prefix("--release="));
+    for client in &mut clients {
+        client.release = release.map(Into::into);
+    }
     if has("--write") {
         partitioners::rewrite(&clients, &programs)?;
         serializers::rewrite(&clients, &programs)?;
@@ -64,6 +66,6 @@ fn run() -> Result<usize> {
     }
     let times = if has("--all") { 10 } else { 1 };
     Ok(partitioners::compare(&clients, &programs, times)?
-        + serializers::compare(&clients, &programs, times)?
-        + assigners::compare(&clients, &programs)?)
+        .max(serializers::compare(&clients, &programs, times)?)
+        .max(assigners::compare(&clients, &programs)?))
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use crate::Result;
 use crate::clients::{Client, Keys, Partitioners};
-use crate::comparison::{self, Compared, Comparison};
+use crate::comparison::{self, Compared, Comparison, Outcome};
 use crate::programs::{Program, Programs};
 use crate::random_keys::{self, COUNTS};
 use crate::vectors::{Question, VectorFile, hex_of, value_of};
@@ -19,8 +19,8 @@ const SEED: u64 = 3;
 /// value differs from the others.
 const SMALLEST: [&[u8]; 2] = [b"polygenelubricants", b"7c6r132vFnw"];
 
-/// Asks each client that was built by each of its settings; returns how many failed.
-pub(crate) fn compare(clients: &[Client], programs: &Programs, times: usize) -> Result<usize> {
+/// Asks each client that was built by each of its settings.
+pub(crate) fn compare(clients: &[Client], programs: &Programs, times: usize) -> Result<Outcome> {
     let (files, fresh) = (VectorFile::read_all()?, fresh_questions(times * RANDOM_KEYS));
     let (files, fresh) = (&files, &fresh);
     let mut comparisons: Vec<Comparison<'_>> = Vec::new();
@@ -125,7 +125,7 @@ pub(crate) fn ask(
         let hash = row["hash"].as_u64().and_then(|hash| u32::try_from(hash).ok());
         let placement = row.get("placement")?.clone();
         Some(Answer { client: text("client")?, version: text("version")?, placement, hash })
-            .filter(|answer| client.is_named(&answer.client, &answer.version))
+            .filter(|answer| client.is_running(&answer.client, &answer.version))
     };
     program
         .ask(&[setting], &lines)?

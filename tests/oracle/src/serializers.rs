@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::clients::{Client, Serializers, Takes};
-use crate::comparison::{self, Compared, Comparison};
+use crate::comparison::{self, Compared, Comparison, Outcome};
 use crate::key_bytes::{KeyBytes, PATH};
 use crate::programs::{Program, Programs};
 use crate::random_keys::Random;
@@ -18,9 +18,8 @@ const SEED: u64 = 5;
 /// A form and a value that a client is asked for.
 type Question = (String, Value);
 
-/// Asks each client that was built for every value of the file that it writes, and for random ones;
-/// returns how many failed.
-pub(crate) fn compare(clients: &[Client], programs: &Programs, times: usize) -> Result<usize> {
+/// Asks each client that was built for every value of the file that it writes, and for random ones.
+pub(crate) fn compare(clients: &[Client], programs: &Programs, times: usize) -> Result<Outcome> {
     let file = &KeyBytes::read()?;
     let mut comparisons: Vec<Comparison<'_>> = Vec::new();
     for (client, asked) in each(clients) {
@@ -101,7 +100,7 @@ fn ask(
         .collect();
     let read = |line: &String, (form, value): &Question| {
         let row: Value = serde_json::from_str(line).ok()?;
-        let answers_it = client.is_named(row["client"].as_str()?, row["version"].as_str()?)
+        let answers_it = client.is_running(row["client"].as_str()?, row["version"].as_str()?)
             && row["form"] == form.as_str()
             && row["value"] == *value;
         row["bytes"].as_str().filter(|_| answers_it).map(str::to_owned)
