@@ -932,18 +932,56 @@ fn the_remedy_makes_confluents_rust_client_hash_keys_again() -> TestResult {
 }
 
 #[test]
-fn the_settings_of_confluent_kafka_are_known_only_before_version_3() -> TestResult {
-    for (version, is_known) in
-        [("2", true), ("2.99.0", true), ("3", false), ("3.0.0", false), ("4.4.0", false)]
+fn the_settings_of_confluents_rewrite_are_not_known() -> TestResult {
+    for (name, last) in
+        [("confluent-kafka", 2), ("confluent-kafka-dotnet", 2), ("confluent-kafka-javascript", 1)]
     {
-        let client = format!("confluent-kafka@{version}");
-        for settings in [&[][..], &["partitioner=murmur2_random"], &["partitioner.type=x"]] {
-            let checked = check_config(&client, settings)?;
-            assert_eq!(checked.cannot_tell, !is_known, "{client} {settings:?}");
+        for major in [last, last + 1, 4] {
+            let client = format!("{name}@{major}.99.0");
+            for settings in [&[][..], &["partitioner=murmur2_random"]] {
+                let checked = check_config(&client, settings)?;
+                assert_eq!(checked.cannot_tell, major > last, "{client} {settings:?}");
+                let note = checked.version_note.unwrap_or_default();
+                assert_eq!(note.contains("partitioner.type"), major > last, "{client}");
+            }
+            assert_eq!(find_matching_settings(&client, "java").is_err(), major > last, "{client}");
         }
-        let note = find_matching_settings(&client, "java")?.version_note.unwrap_or_default();
-        assert_eq!(note.contains("only for version 2"), !is_known, "{client}");
-        assert_eq!(Partitioner::named(&client)?.name(), "librdkafka:consistent_random");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_new_major_version_cannot_be_checked_until_a_known_one_is_named() -> TestResult {
+    for client in ["kafkajs@3.0", "kafkajs@9", "aiokafka@1.0.0", "spring-cloud-stream@6.0.0"] {
+        let checked = check_config(client, &[])?;
+        assert_eq!((checked.passed, checked.partitioner), (None, None), "{client}");
+
+        let note = checked.version_note.unwrap_or_default();
+        let advised = note.split(' ').find(|word| word.contains('@')).unwrap_or_default();
+        assert_eq!(check_config(advised, &[])?.passed, Some(true), "{note}");
+        let elsewhere = find_matching_settings(client, "java")?.version_note.unwrap_or_default();
+        assert!(elsewhere.contains("was not checked; the result is that of"), "{elsewhere}");
+    }
+
+    let known = "kafkajs@2.99 aiokafka@0.99 filebeat@9.1 nestjs@11.0 karafka@2.5 rpk@26.1 \
+                 cockroachdb@27.1 modern-cpp-kafka@2027.01.01 spring-cloud-stream@5.9 fluentd@1.19 \
+                 kafka-clients@8.1.0-ccs kafka-streams@8.1.0 kafka-connect@8.1 clickhouse@26.1";
+    for client in known.split(' ') {
+        assert!(!check_config(client, &[])?.cannot_tell, "{client}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_empty_key_of_a_franz_output_depends_on_the_version_of_redpanda_connect() -> TestResult {
+    for output in ["redpanda", "kafka_franz", "redpanda_common"] {
+        for (version, is_hashed) in [("@4.118.0", true), ("@4.119.0", false), ("", false)] {
+            let setting = format!("output.{output}.topic=orders");
+            let checked = check_config(&format!("redpanda-connect{version}"), &[&setting])?;
+            let likeness = checked.likeness.expect("a known partitioner");
+            assert!(likeness.same_keys, "{output}{version}");
+            assert_eq!(likeness.same_empty_key, is_hashed, "{output}{version}");
+        }
     }
     Ok(())
 }

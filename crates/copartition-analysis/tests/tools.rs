@@ -32,8 +32,9 @@ fn a_tool_has_the_partitioner_of_its_version_and_back_end() {
         ("kafka-rest", "java"),
         ("strimzi-kafka-bridge", "java"),
         ("benthos:fnv1a_hash", "redpanda-connect:fnv1a_hash"),
-        ("redpanda-connect:redpanda", "franz-go"),
-        ("redpanda-connect:kafka_franz", "franz-go"),
+        ("redpanda-connect@4.118:redpanda", "franz-go"),
+        ("redpanda-connect:redpanda", "otel:murmur2"),
+        ("redpanda-connect:kafka_franz", "otel:murmur2"),
     ] {
         assert_eq!(resolve(name).unwrap().partitioner.name(), partitioner, "{name}");
     }
@@ -68,12 +69,12 @@ fn an_unspecified_back_end_is_an_error_or_a_stated_assumption() {
     assert!(resolve("redpanda-connect:redpanda").unwrap().version_note.is_none());
 
     // The warning about an unknown version appears whether or not the back end is known.
-    let back_end_assumed = note("redpanda-connect@99", "output.label=orders").unwrap();
+    let back_end_assumed = note("redpanda-connect@4.999", "output.label=orders").unwrap();
     assert!(
         back_end_assumed.starts_with("this version of") && back_end_assumed.contains(assumed),
         "{back_end_assumed}"
     );
-    let back_end_known = note("redpanda-connect@99", "output.kafka.topic=orders").unwrap();
+    let back_end_known = note("redpanda-connect@4.999", "output.kafka.topic=orders").unwrap();
     assert!(
         back_end_known.starts_with("this version of") && !back_end_known.contains(assumed),
         "{back_end_known}"
@@ -133,12 +134,12 @@ fn check_config_reads_each_tool_in_its_own_syntax() {
     const TOPIC: &str = "output.redpanda.topic=orders";
     // Each case has the tool, its settings, and the selected partitioner ("" if unknown).
     let cases: &[(&str, &[&str], &str)] = &[
-        (CONNECT, &[TOPIC, "output.redpanda.key=${! json(\"id\") }"], "franz-go"),
+        (CONNECT, &[TOPIC, "output.redpanda.key=${! json(\"id\") }"], "otel:murmur2"),
         (CONNECT, &["output.redpanda.partitioner=round_robin", TOPIC], "franz-go:round_robin"),
         (CONNECT, &["output.redpanda.partitioner=fnv1a_hash", TOPIC], ""),
         (CONNECT, &["output.redpanda.partitioner=${PARTITIONER}", TOPIC], ""),
-        (CONNECT, &["output.fallback.0.redpanda.topic=orders"], "franz-go"),
-        (CONNECT, &["output.fallback.0.kafka_franz.topic=orders"], "franz-go"),
+        (CONNECT, &["output.fallback.0.redpanda.topic=orders"], "otel:murmur2"),
+        (CONNECT, &["output.fallback.0.kafka_franz.topic=orders"], "otel:murmur2"),
         (
             CONNECT,
             &["output.broker.outputs.0.redpanda.topic=a", "output.broker.outputs.1.kafka.topic=a"],

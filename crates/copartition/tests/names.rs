@@ -87,7 +87,7 @@ fn a_version_before_the_first_row_is_refused_with_the_known_versions() {
 #[test]
 fn a_name_that_stands_for_two_partitioners_is_refused_with_both() {
     let javascript = ["librdkafka:murmur2_random", "librdkafka:consistent_random"];
-    let redpanda = ["redpanda-connect:fnv1a_hash", "franz-go"];
+    let redpanda = ["redpanda-connect:fnv1a_hash", "otel:murmur2"];
     for (name, partitioners) in [
         ("confluent-kafka-javascript", javascript),
         ("@confluentinc/kafka-javascript@1.11.1", javascript),
@@ -402,4 +402,44 @@ fn spring_cloud_stream_needs_a_version_as_a_partitioner() {
         assert_eq!(Partitioner::named(name).unwrap().name(), name);
     }
     assert_eq!(Partitioner::named("spring-cloud-stream:no_key_expression").unwrap().name(), "java");
+}
+
+#[test]
+fn confluents_rewrite_is_refused_from_its_first_version() {
+    for (package, last, first) in [
+        ("confluent-kafka", "2.99", "3.0.0"),
+        ("Confluent.Kafka", "2", "4.4.0-beta.1"),
+        ("@confluentinc/kafka-javascript", "1.99", "2"),
+    ] {
+        let known = format!("{package}@{last}:murmur2_random");
+        assert_eq!(lookup(&known).0, "librdkafka:murmur2_random");
+        assert!(MatchingSetting::find(&format!("{package}@{last}"), "java").unwrap().possible);
+
+        for suffix in ["", ":murmur2_random", "+before=:"] {
+            let name = format!("{package}@{first}{suffix}");
+            let errors = [
+                resolve(&name).unwrap_err(),
+                Partitioner::named(&name).unwrap_err(),
+                MatchingSetting::find(&name, "java").unwrap_err(),
+                MatchingSetting::find("java", &name).unwrap_err(),
+            ];
+            for error in errors {
+                assert!(error.to_string().contains("name confluent-kafka-rust"), "{error}");
+            }
+        }
+    }
+    assert_eq!(lookup("confluent-kafka-go@3").0, "librdkafka:consistent_random");
+}
+
+#[test]
+fn redpanda_connect_stops_hashing_the_empty_key_in_4_119() {
+    let count = copartition::PartitionCount::new(12).unwrap();
+    for output in ["redpanda", "kafka_franz"] {
+        let place = |version: &str| {
+            let partitioner = Partitioner::named(&format!("redpanda-connect{version}:{output}"));
+            partitioner.unwrap().partition(Some(b""), count).unwrap()
+        };
+        assert_eq!([place("@4.118.0"), place("@4.119.0"), place("")], [Some(9), None, None]);
+    }
+    assert_eq!(MatchingSetting::find("redpanda-connect", "java").unwrap().since, Some("4.39.0"));
 }

@@ -219,8 +219,8 @@ fn matches_java(row: &Client) -> bool {
 /// Describes the setting or the code that makes a client match Java.
 fn java_setting(client: &str) -> String {
     match find_matching_settings(client, "java").unwrap() {
-        Settings { client_row: Some(row), .. } => {
-            let since = row.since.map_or_else(String::new, |since| format!(" ({since} and later)"));
+        Settings { client_row: Some(row), since, .. } => {
+            let since = since.map_or_else(String::new, |since| format!(" ({since} and later)"));
             format!("`{}`{since}", row.written)
         }
         Settings { hook: Some(hook), .. } => format!("no setting; in code: {hook}"),

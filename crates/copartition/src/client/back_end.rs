@@ -74,6 +74,7 @@ impl Client {
         BACK_END_CONDITIONS
             .iter()
             .find(|(client, setting, _)| *client == self.name && *setting == self.setting)
+            .filter(|_| self.is_current())
             .map(|&(_, _, condition)| condition)
     }
 }

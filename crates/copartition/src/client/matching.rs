@@ -5,12 +5,13 @@
 //! range of versions. The partitioner to match is called `like` in the public API, and `target` in
 //! the helper functions.
 
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use super::{
-    Client, ClientName, Usage, VersionNote, ambiguity, client_rows, condition, drop_in, resolve,
-    resolve_client, unknown_partitioner, variant, version,
+    Client, ClientName, Resolved, Usage, VersionNote, ambiguity, client_rows, condition, drop_in,
+    index, resolve, resolve_client, rewrite, unknown_partitioner, variant, version,
 };
 #[cfg(doc)]
 use crate::ErrorId;
@@ -83,16 +84,36 @@ impl<'a> MatchingSetting<'a> {
     /// # Ok::<(), copartition::Error>(())
     /// ```
     pub fn find(client: &'a str, like: &str) -> Result<Self, Error> {
-        let parsed @ ClientName { package, client: name, version, .. } = ClientName::parse(client);
+        rewrite::refuse(client)?;
+        let parsed = ClientName::parse(client);
         // Spring Cloud's versions, such as 2023.0, do not show which hash Spring Cloud Stream uses.
         if parsed.written_version.is_some() && ambiguity::missing_versions(&parsed).is_some() {
             return Err(unknown_partitioner(client));
         }
+        Self::find_with(client, || resolve(like))
+    }
+
+    /// Like [`find`](Self::find), for the names in a stored result, which the release that wrote it
+    /// may have accepted although this one refuses them.
+    #[doc(hidden)]
+    pub fn find_stored(client: &'a str, like: &str) -> Result<Self, Error> {
+        let parsed = ClientName::parse(like);
+        Self::find_with(client, || match ambiguity::missing_versions(&parsed) {
+            Some([older, _]) => resolve_client(&format!("{}@{older}", parsed.client)),
+            None => resolve_client(like),
+        })
+    }
+
+    fn find_with(
+        client: &'a str,
+        resolve_target: impl FnOnce() -> Result<Resolved, Error>,
+    ) -> Result<Self, Error> {
+        let ClientName { package, client: name, version, .. } = ClientName::parse(client);
         // On failure, repeat the lookup so that the error quotes the name with its version.
         let mut rows = client_rows(name).or_else(|_| client_rows(client))?.peekable();
         // This also rejects a version or a setting that the client does not have.
         let variant = resolve_client(client)?.client.filter(|row| !row.default);
-        let target = resolve(like)?;
+        let target = resolve_target()?;
 
         let canonical_name = rows.peek().map_or("", |row| row.name);
         let rows = rows.filter(|row| !variant.is_some_and(|named| variant::rules_out(named, row)));
@@ -184,8 +205,11 @@ fn find_best_row(
 
     let best = in_version.into_iter().min_by_key(|&(row, distance)| {
         // `false` sorts first, so a deprecated setting is recommended only if there is no other.
-        let is_deprecated = row.is_current() && row.usage == Usage::Retired;
-        (is_deprecated, distance, !row.default)
+        let is_deprecated = index::rows(row.name).any(|other| {
+            other.written == row.written && other.is_current() && other.usage == Usage::Retired
+        });
+        // Redpanda Connect's output `redpanda` replaces its output `kafka`, which matches as well.
+        (is_deprecated, distance, !row.default, row.setting != "redpanda")
     });
     if let Some((row, _)) = best {
         return Some(row);
@@ -202,12 +226,18 @@ fn find_best_row(
 
 /// Returns the first version in which `row` matches `target`, or `None` if all known versions do.
 fn first_matching_version(row: &'static Client, target: &Partitioner) -> Option<&'static str> {
-    // A default matches in earlier versions too, if the previous default did. Any other row matches
-    // from its first version.
-    let previous_default = row.earlier_default().and_then(Client::partitioner);
-    let matched_before =
-        previous_default.is_some_and(|previous| distance(previous, target).is_some());
-    if row.default && matched_before { None } else { row.since }
+    let distance_of = |row: &Client| distance(row.partitioner()?, target);
+    if row.default {
+        // A default matches in earlier versions too, if the previous default did.
+        let matched_before = row.earlier_default().and_then(distance_of).is_some();
+        return if matched_before { None } else { row.since };
+    }
+    // So does a setting that once matched even better, as Redpanda Connect's did for an empty key.
+    let better_predecessor = index::rows(row.name).find(|other| {
+        (other.written, other.until) == (row.written, row.since)
+            && distance_of(other).is_some_and(|earlier| Some(earlier) < distance_of(row))
+    });
+    better_predecessor.unwrap_or(row).since
 }
 
 /// Scores how much two partitioners differ in their hashed input and their handling of empty and

@@ -97,6 +97,24 @@ const NUMBERINGS: &[(&str, &str)] = &[
 const APACHE_KAFKA_NUMBERING: &str =
     "Apache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6";
 
+/// The clients whose first version number says nothing about how much has changed: it is a year, or
+/// it can be that of the product around the client, such as Confluent Platform or Fluentd.
+const WITHOUT_MAJOR_VERSIONS: &[&str] = &[
+    "cockroachdb",
+    "fluentd",
+    "java",
+    "kafka-connect",
+    "kafka-streams",
+    "mirrormaker",
+    "modern-cpp-kafka",
+    "rpk",
+];
+
+/// Returns whether a higher first number in a version of `client` means a new major version.
+pub(super) fn has_major_versions(client: &str) -> bool {
+    !WITHOUT_MAJOR_VERSIONS.contains(&client)
+}
+
 /// Returns the name in [`CLIENTS`] for a client or package name, or `name` itself if it is unknown.
 pub(super) fn canonical_client_name(name: &str) -> &str {
     look_up(PACKAGE_ALIASES, name)

@@ -37,6 +37,26 @@ const KAFKAJS_PARTITIONERS: &str = "import { Partitioners } from 'kafkajs'\n\
 /// The syntax of an entry in the `HashMap<String, String>` that configures Confluent's Rust client.
 const RUST_MAP_INSERT: &str = r#"props.insert("NAME".into(), "VALUE".into());"#;
 
+/// The setting with which rdkafka-ruby hashes all bytes of a partition key.
+const RUBY_BYTESIZE: Setting = Setting::named("partitioner_key_uses_bytesize")
+    .value("true")
+    .syntax("Rdkafka::Config.NAME = VALUE")
+    .prerequisite(&Setting::named("partition_key").value("").syntax("NAME:"));
+
+/// The outputs of Redpanda Connect that use franz-go. From 4.119.0 they send an empty key as a null
+/// key, as the OpenTelemetry exporter does.
+const REDPANDA_OUTPUT: Setting =
+    Setting::named("partitioner").value("murmur2_hash").syntax("output: {redpanda: {NAME: VALUE}}");
+const KAFKA_FRANZ_OUTPUT: Setting = Setting::named("partitioner")
+    .value("murmur2_hash")
+    .syntax("NAME: VALUE")
+    .prerequisite(&Setting::described("output kafka_franz"));
+
+/// The packages whose names Confluent's rewrite keeps, each with its last major version on
+/// librdkafka. No row describes a later version. The source is confluentinc/kafka-clients 060233ec.
+pub(super) const LAST_MAJOR_ON_LIBRDKAFKA: [(&str, u32); 3] =
+    [("confluent-kafka", 2), ("confluent-kafka-dotnet", 2), ("confluent-kafka-javascript", 1)];
+
 /// All known clients, with one row for each version range and setting. A client that is run also
 /// needs a program in `tests/oracle/`, which records its test vectors.
 pub(super) const ROWS: &[Row] = &[
@@ -1124,20 +1144,20 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("librdkafka:consistent_random")
         .default()
-        .checked("0.1.0"..="0.29.0")
-        .read("karafka/rdkafka-ruby 81be258f", DELEGATES_TO_TESTED_CLIENT),
+        .checked("0.1.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 0.31.0", DELEGATES_TO_TESTED_CLIENT),
     Row::client("rdkafka-ruby")
         .short_name("murmur2_random")
         .setting(Setting::named("partitioner").value("murmur2_random").syntax(r#""NAME": "VALUE""#))
         .partitioner("librdkafka:murmur2_random")
-        .checked("0.4.0"..="0.29.0")
-        .read("karafka/rdkafka-ruby 81be258f", DELEGATES_TO_TESTED_CLIENT),
+        .checked("0.4.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 0.31.0", DELEGATES_TO_TESTED_CLIENT),
     Row::client("rdkafka-ruby")
         .short_name("fnv1a_random")
         .setting(Setting::named("partitioner").value("fnv1a_random").syntax(r#""NAME": "VALUE""#))
         .partitioner("librdkafka:fnv1a_random")
-        .checked("0.29.0"..="0.29.0")
-        .read("karafka/rdkafka-ruby 81be258f", DELEGATES_TO_TESTED_CLIENT),
+        .checked("0.29.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 0.31.0", DELEGATES_TO_TESTED_CLIENT),
     Row::client("rdkafka-ruby")
         .short_name("partition_key")
         .setting(
@@ -1147,8 +1167,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("rdkafka-ruby:partition_key")
         .since("0.8.0")
-        .checked("0.8.0"..="0.29.0")
-        .read("karafka/rdkafka-ruby 81be258f, lib/rdkafka/bindings.rb", SETS_PARTITION_ITSELF),
+        .checked("0.8.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 0.31.0, lib/rdkafka/bindings/producer.rb", SETS_PARTITION_ITSELF),
     Row::client("rdkafka-ruby")
         .short_name("partition_key_murmur2_random")
         .setting(
@@ -1159,8 +1179,8 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("rdkafka-ruby:partition_key_murmur2_random")
         .since("0.12.0")
-        .checked("0.12.0"..="0.29.0")
-        .read("karafka/rdkafka-ruby 81be258f, lib/rdkafka/bindings.rb", SETS_PARTITION_ITSELF),
+        .checked("0.12.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 0.31.0, lib/rdkafka/bindings/producer.rb", SETS_PARTITION_ITSELF),
     Row::client("rdkafka-ruby")
         .short_name("partition_key_murmur2_random")
         .setting(
@@ -1173,6 +1193,25 @@ pub(super) const ROWS: &[Row] = &[
         .until("0.12.0")
         .checked("0.8.0"..="0.11.0")
         .read("karafka/rdkafka-ruby lib/rdkafka/bindings.rb", SETS_PARTITION_ITSELF),
+    Row::client("rdkafka-ruby")
+        .short_name("partition_key_bytesize")
+        .setting(RUBY_BYTESIZE)
+        .partitioner("rdkafka-ruby:partition_key_bytesize")
+        .since("0.30.0")
+        .checked("0.30.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 8d9be39a, lib/rdkafka/bindings.rb", SETS_PARTITION_ITSELF),
+    Row::client("rdkafka-ruby")
+        .short_name("partition_key_bytesize_murmur2")
+        .setting(
+            Setting::named("partitioner")
+                .value("murmur2_random")
+                .syntax(r#""NAME": "VALUE""#)
+                .prerequisite(&RUBY_BYTESIZE),
+        )
+        .partitioner("rdkafka-ruby:partition_key_bytesize_murmur2")
+        .since("0.30.0")
+        .checked("0.30.0"..="0.31.0")
+        .read("karafka/rdkafka-ruby 8d9be39a, lib/rdkafka/bindings.rb", SETS_PARTITION_ITSELF),
     Row::client("vector")
         .short_name("consistent_random")
         .setting(
@@ -1853,7 +1892,7 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("beats")
         .since("7.12.1")
         .default()
-        .checked("7.12.1"..="7.17.29")
+        .checked("7.12.1"..="9.6.0")
         .run("beats 7.17.5"),
     Row::client("beats")
         .short_name("hash")
@@ -1867,20 +1906,20 @@ pub(super) const ROWS: &[Row] = &[
         .short_name("random")
         .setting(Setting::named("partition.random"))
         .partitioner("beats:random")
-        .checked("5.6.16"..="7.17.29")
+        .checked("5.6.16"..="9.6.0")
         .run("beats 7.17.5"),
     Row::client("beats")
         .short_name("round_robin")
         .setting(Setting::named("partition.round_robin"))
         .partitioner("beats:round_robin")
-        .checked("5.6.16"..="7.17.29")
+        .checked("5.6.16"..="9.6.0")
         .run("beats 7.17.5"),
     Row::client("beats")
         .short_name("fields")
         .setting(Setting::named("partition.hash.hash").value("[FIELDS]").syntax("NAME: VALUE"))
         .partitioner("beats:fields")
         .since("7.12.1")
-        .checked("7.12.1"..="7.17.5")
+        .checked("7.12.1"..="9.6.0")
         .run("beats 7.17.5"),
     Row::client("beats")
         .short_name("fields")
@@ -1960,7 +1999,7 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("redpanda-connect:fnv1a_hash")
         .default()
-        .checked("3.7.0"..="4.106.0")
+        .checked("3.7.0"..="4.125.0")
         .run("benthos 4.27.0"),
     Row::client("redpanda-connect")
         .short_name("murmur2_hash")
@@ -1972,31 +2011,38 @@ pub(super) const ROWS: &[Row] = &[
         )
         .partitioner("redpanda-connect:murmur2_hash")
         .since("3.7.0")
-        .checked("3.7.0"..="4.106.0")
+        .checked("3.7.0"..="4.125.0")
         .run("benthos 4.27.0"),
     Row::client("redpanda-connect")
         .short_name("redpanda")
-        .setting(
-            Setting::named("partitioner")
-                .value("murmur2_hash")
-                .syntax("output: {redpanda: {NAME: VALUE}}"),
-        )
+        .setting(REDPANDA_OUTPUT)
+        .partitioner("otel:murmur2")
+        .since("4.119.0")
+        .checked("4.119.0"..="4.125.0")
+        .read("redpanda-data/connect b57cfa2fd internal/impl/kafka/franz_writer.go", DELEGATES_TO_TESTED_CLIENT),
+    Row::client("redpanda-connect")
+        .short_name("redpanda")
+        .setting(REDPANDA_OUTPUT)
         .partitioner("franz-go")
         .since("4.39.0")
-        .checked("4.39.0"..="4.106.0")
+        .until("4.119.0")
+        .checked("4.39.0"..="4.118.0")
         .read("redpanda-data/connect 4.39.0, 4.106.0 internal/impl/kafka/franz_writer.go", DELEGATES_TO_TESTED_CLIENT),
     Row::client("redpanda-connect")
         .short_name("kafka_franz")
-        .setting(
-            Setting::named("partitioner")
-                .value("murmur2_hash")
-                .syntax("NAME: VALUE")
-                .prerequisite(&Setting::described("output kafka_franz")),
-        )
+        .setting(KAFKA_FRANZ_OUTPUT)
+        .partitioner("otel:murmur2")
+        .since("4.119.0")
+        .retired()
+        .checked("4.119.0"..="4.125.0")
+        .read("redpanda-data/connect b57cfa2fd internal/impl/kafka/franz_writer.go", DELEGATES_TO_TESTED_CLIENT),
+    Row::client("redpanda-connect")
+        .short_name("kafka_franz")
+        .setting(KAFKA_FRANZ_OUTPUT)
         .partitioner("franz-go")
         .since("3.61.0")
-        .retired()
-        .checked("3.61.0"..="4.106.0")
+        .until("4.119.0")
+        .checked("3.61.0"..="4.118.0")
         .run("benthos 4.27.0"),
     // Node.js.
     Row::client("kafkajs")

@@ -92,6 +92,14 @@ pub(super) fn undo_condition(
             "you remove the query's `WINDOW`: no setting changes the partition of a windowed key"
         }
         ("materialize", "legacy") => "you drop the sink and create it again",
+        ("rdkafka-ruby", setting)
+            if setting.contains("bytesize")
+                && advised.is_some_and(|row| {
+                    row.setting.starts_with("partition_key") && !row.setting.contains("bytesize")
+                }) =>
+        {
+            "you remove `partitioner_key_uses_bytesize = true`, and any other value of `partitioner`"
+        }
         ("rpk", "jvm_partitioner") if !is_code => "you remove `--jvm-partitioner`",
         // In all other clients, custom code overrides the settings.
         _ if is_code => return None,

@@ -31,6 +31,11 @@ pub(super) fn numeric_part(text: &str) -> Option<&str> {
     is_valid.then_some(numbers)
 }
 
+/// Returns the first number of a version.
+pub(super) fn major(version: &str) -> Option<u32> {
+    version.split('.').next()?.parse().ok()
+}
+
 /// Compares a version with a bound, component by component. Missing components count as the maximum
 /// in `version` and as 0 in `bound`, so the version `1` is the newest 1.x.
 pub fn order(version: &str, bound: &str) -> Ordering {

@@ -144,6 +144,24 @@ const CLIENT_PARTITIONERS: &[Partitioner] = &[
     )
     .with_hashed_input(PartitionKey, "partition_key:")
     .with_input_type(Text),
+    Partitioner::new(
+        "rdkafka-ruby:partition_key_bytesize",
+        &[],
+        &rule::CRC32,
+        EmptyKey::Unassigned(Random),
+        Unassigned(Sticky),
+    )
+    .with_hashed_input(PartitionKey, "partition_key:")
+    .with_input_type(Text),
+    Partitioner::new(
+        "rdkafka-ruby:partition_key_bytesize_murmur2",
+        &[],
+        &rule::MURMUR2,
+        EmptyKey::Unassigned(Random),
+        Unassigned(Sticky),
+    )
+    .with_hashed_input(PartitionKey, "partition_key:")
+    .with_input_type(Text),
     // IBM/sarama partitioner.go.
     SARAMA,
     Partitioner::new(
