@@ -105,6 +105,7 @@ mod _native {
     #[pymodule_init]
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::convert::error::set_default_codes(module.py())?;
+        crate::exports::settings::add_public_function(module)?;
         crate::fork_safety::register_hook(module)?;
         // SAFETY: `install` needs this module's functions to be those that pyo3
         // generated. This is the module's initializer, and nothing has replaced them yet.

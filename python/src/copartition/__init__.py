@@ -17,6 +17,7 @@ To make a producer match another client, ask `settings`. If no setting does it, 
 To check a topic's records, use `identify`, `verify`, `split_keys` or `compare`.
 """
 
+from copartition import _unpickle as _unpickle
 from copartition._native import (
     ClientInfo,
     Column,
@@ -36,8 +37,8 @@ from copartition._native import (
     murmur2,
     partition,
     partitioners,
-    settings,
 )
+from copartition._native import find_settings as settings
 
 # What takes long to import is imported when it is first used: the questions about topics, and the
 # modules for other packages. Type checkers know this name; `typing` has it too, but takes longer to

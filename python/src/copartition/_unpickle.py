@@ -1,23 +1,48 @@
-"""Unpickles `ClientInfo` and `PartitionerInfo` objects, by finding them in their tables again.
+"""Rebuilds pickled objects, and migrates the names of partitioners that have changed since.
 
-Stored pickles contain the names of this module and of `row`, so neither may be renamed.
-Each such object is a row of a built-in table, so its pickle stores only the function that lists
-the table and the attributes that identify the row.
+Stored pickles contain the names of this module and of its functions, so none may be renamed.
+`import copartition` loads this module, because a first import is not safe during a fork.
 """
 
-from collections.abc import Callable
-from pickle import UnpicklingError
+from copartition import _native
 
-# The attributes that stored pickles have, each with the one that identifies the same row now.
-_RENAMED: dict[tuple[str, object], tuple[str, object]] = {
-    ("name", "spring-cloud-stream"): ("name", "spring-cloud-stream@5.0"),
-}
+# `typing` and `collections.abc` would make the import several times slower.
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+# The names of partitioners in stored pickles, each with the name of the same partitioner now.
+_RENAMED = {"spring-cloud-stream": "spring-cloud-stream@5.0"}
+
+
+def partitioner(
+    create: Callable[..., object],
+    name: str,
+    argument: object,
+    topics: dict[str, str] | None = None,
+) -> object:
+    """Returns a `Partitioner` or a drop-in. `argument` is its partition count or `unassigned`."""
+    if topics is None:
+        return create(_migrate(name), argument)
+    return create(_migrate(name), argument, {topic: _migrate(it) for topic, it in topics.items()})
+
+
+def settings(client: str, like: str) -> _native.Settings:
+    """Returns the `Settings` that make `client` match the partitioner `like`."""
+    return _native.settings(client, _migrate(like))
 
 
 def row(rows: Callable[[], list[object]], fields: list[tuple[str, object]]) -> object:
-    """Returns the row of `rows()` whose attributes match the `(name, value)` pairs in `fields`."""
-    fields = [_RENAMED.get(field, field) for field in fields]
+    """Returns the `ClientInfo` or `PartitionerInfo` of `rows()` whose attributes are `fields`."""
+    wanted = {name: _migrate(str(value)) if name == "name" else value for name, value in fields}
     for candidate in rows():
-        if all(getattr(candidate, name) == value for name, value in fields):
+        if all(getattr(candidate, name) == value for name, value in wanted.items()):
             return candidate
-    raise UnpicklingError(f"copartition.{rows.__name__}() has no row with {dict(fields)}")
+
+    from pickle import UnpicklingError
+
+    raise UnpicklingError(f"copartition.{rows.__name__}() has no row with {wanted}")
+
+
+def _migrate(name: str) -> str:
+    return _RENAMED.get(name, name)

@@ -12,7 +12,7 @@ import threading
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from copartition import assign
+from copartition import _unpickle, assign
 from copartition._extra_arguments import explains_extra_arguments, not_called
 from copartition._native import DropIn
 from copartition._requirement import requirement
@@ -171,8 +171,8 @@ class _PerTopicPartitioner(Partitioner):
     def __hash__(self) -> int:
         return hash(self._default)
 
-    def __reduce__(self) -> tuple[type, tuple[Any, ...]]:
-        return type(self), self._arguments
+    def __reduce__(self) -> tuple[Any, tuple[Any, ...]]:
+        return _unpickle.partitioner, (type(self), *self._arguments)
 
 
 class _DefaultName(str):

@@ -1,7 +1,5 @@
-//! Pickle support for `ClientInfo` and `PartitionerInfo`, the rows of the core's static tables.
-//!
-//! These classes have no constructor. A row is pickled as a call of `copartition._unpickle.row`,
-//! which looks the row up in its table again.
+//! Pickle support. An object is stored as a call of a function in `copartition._unpickle`, which can
+//! migrate a name that a later release changes.
 
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
@@ -9,7 +7,16 @@ use pyo3::prelude::*;
 /// The return value of `__reduce__`: a callable, and the tuple of its arguments.
 pub(crate) type ReduceValue<'py> = (Bound<'py, PyAny>, Bound<'py, PyAny>);
 
-/// Implements `__reduce__` for a table row.
+/// Implements `__reduce__` as a call of `copartition._unpickle.FUNCTION` with `arguments`.
+pub(crate) fn reduce<'py>(
+    py: Python<'py>,
+    function: &str,
+    arguments: impl IntoPyObject<'py>,
+) -> PyResult<ReduceValue<'py>> {
+    Ok((py.import("copartition._unpickle")?.getattr(function)?, arguments.into_bound_py_any(py)?))
+}
+
+/// Implements `__reduce__` for a `ClientInfo` or `PartitionerInfo`, a row of the core's tables.
 ///
 /// `table_function` names the function of `copartition` that lists all rows, such as `"clients"`.
 /// `key_fields` names the attributes that together identify the row.
@@ -25,8 +32,5 @@ pub(crate) fn reduce_table_row<'py>(
     for &name in key_fields {
         fields.push((name, row.getattr(name)?));
     }
-    let arguments = (list_rows, fields).into_bound_py_any(py)?;
-
-    let find_row = py.import("copartition._unpickle")?.getattr("row")?;
-    Ok((find_row, arguments))
+    reduce(py, "row", (list_rows, fields))
 }

@@ -11,13 +11,14 @@ use copartition::assign::{Partitions, UnassignedTopics};
 use copartition::{ErrorId, PartitionCount, Unassigned};
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
-use pyo3::types::{PyList, PySequence, PyTuple};
+use pyo3::types::{PyList, PySequence};
 
 use crate::convert::argument::Argument;
 use crate::convert::draw::RandomDraws;
 use crate::convert::error::to_py_err;
 use crate::convert::key::extract_optional_key;
 use crate::convert::partition_count;
+use crate::convert::pickle::{self, ReduceValue};
 use crate::convert::text::{extract_name, extract_str};
 
 /// A partitioner that a Python client calls for each record.
@@ -182,8 +183,9 @@ impl DropIn {
     }
 
     /// Pickles only the settings, so a copy starts with fresh round-robin or sticky state.
-    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyTuple>> {
-        (slf.get_type(), slf.get().settings()).into_pyobject(slf.py())
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<ReduceValue<'py>> {
+        let (name, unassigned) = slf.get().settings();
+        pickle::reduce(slf.py(), "partitioner", (slf.get_type(), name, unassigned))
     }
 }
 

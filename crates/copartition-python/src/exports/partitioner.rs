@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 use copartition::{ErrorId, PartitionCount};
 use pyo3::exceptions::PyTypeError;
 use pyo3::prelude::*;
-use pyo3::types::{PyString, PyTuple, PyType};
+use pyo3::types::{PyString, PyTuple};
 
 use crate::columns::batch;
 use crate::columns::key_batch::KeyBatch;
@@ -17,6 +17,7 @@ use crate::convert::argument::{Argument, keep_explicit_none};
 use crate::convert::error::{to_py_err, type_error, type_name};
 use crate::convert::key::{extract_optional_key, extract_required_key};
 use crate::convert::key_format::key_error_for;
+use crate::convert::pickle::{self, ReduceValue};
 use crate::convert::text::{extract_name, extract_str};
 use crate::convert::{key_format, partition_count};
 use crate::raw::name_cache;
@@ -334,8 +335,9 @@ impl Partitioner {
         format!("Partitioner('{}', {})", self.partitioner.name(), self.partition_count.get())
     }
 
-    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> (Bound<'py, PyType>, (&'static str, u32)) {
-        (slf.get_type(), (slf.get().name(), slf.get().partitions()))
+    fn __reduce__<'py>(slf: &Bound<'py, Self>) -> PyResult<ReduceValue<'py>> {
+        let arguments = (slf.get_type(), slf.get().name(), slf.get().partitions());
+        pickle::reduce(slf.py(), "partitioner", arguments)
     }
 }
 

@@ -1,12 +1,11 @@
 //! `copartition.settings` and its result class `Settings`: how to configure a Kafka client so that
 //! it sends keys to the same partitions as another client.
 
-use copartition::{ErrorId, MatchingSetting, Partitioner, drop_in, hook};
-use pyo3::IntoPyObjectExt;
+use copartition::{Error, ErrorId, MatchingSetting, Partitioner, drop_in, hook};
 use pyo3::prelude::*;
 
 use crate::convert::error::to_py_err;
-use crate::convert::pickle::ReduceValue;
+use crate::convert::pickle::{self, ReduceValue};
 use crate::convert::repr::repr_with_fields;
 use crate::convert::text::extract_name;
 
@@ -104,13 +103,13 @@ impl Settings {
         repr_with_fields("Settings", slf, &REPR_FIELDS)
     }
 
-    /// Pickles the result as the call of `copartition.settings` that produces it.
+    /// Pickles the result as the arguments of `copartition.settings` that produce it.
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<ReduceValue<'py>> {
         let arguments = match &self.original_arguments {
             Some(arguments) => arguments.clone(),
             None => (format_client(self.client, self.version.as_deref()), self.like.into()),
         };
-        Ok((py.import("copartition")?.getattr("settings")?, arguments.into_bound_py_any(py)?))
+        pickle::reduce(py, "settings", arguments)
     }
 }
 
@@ -139,12 +138,34 @@ fn format_client(client: &str, version: Option<&str>) -> String {
 /// 'an implementation of org.apache.kafka.clients.producer.Partitioner, named in partitioner.class'
 /// >>> copartition.settings('kafka-python', like='sarama').drop_in
 /// 'partitioner=copartition.kafka_python.partitioner("sarama:hash")'
+#[pyfunction(name = "settings")]
+fn find_settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> PyResult<Settings> {
+    create(client, like, |client, like| MatchingSetting::find(client, like))
+}
+
+/// Adds the public function `copartition.settings` to the native module, as `find_settings`.
+pub(crate) fn add_public_function(module: &Bound<'_, PyModule>) -> PyResult<()> {
+    let function = wrap_pyfunction!(find_settings, module)?;
+    function.setattr("__module__", "copartition")?;
+    module.add("find_settings", function)
+}
+
+/// Rebuilds a pickled `Settings`, even if `copartition.settings` now refuses one of its names.
+///
+/// The pickles of 0.3.0 and earlier call this function by its name.
 #[pyfunction]
 pub(crate) fn settings(client: &Bound<'_, PyAny>, like: &Bound<'_, PyAny>) -> PyResult<Settings> {
+    create(client, like, |client, like| MatchingSetting::find_stored(client, like))
+}
+
+fn create(
+    client: &Bound<'_, PyAny>,
+    like: &Bound<'_, PyAny>,
+    find: for<'a> fn(&'a str, &str) -> Result<MatchingSetting<'a>, Error>,
+) -> PyResult<Settings> {
     let client_name = extract_name(client, ErrorId::UnknownClient)?;
     let like_name = extract_name(like, ErrorId::UnknownPartitioner)?;
-    let found = MatchingSetting::find(client_name, like_name)
-        .map_err(|error| to_py_err(client.py(), &error))?;
+    let found = find(client_name, like_name).map_err(|error| to_py_err(client.py(), &error))?;
 
     let canonical_client = format_client(found.client, found.version);
     let canonical = MatchingSetting::find(&canonical_client, found.like.name());

@@ -1,7 +1,7 @@
 """Tells PyInstaller which modules to bundle with copartition. It finds this hook by file name."""
 
 # Only the native module imports these, and PyInstaller cannot see that.
-hiddenimports: list[str] = ["copartition._columns", "copartition._unpickle", "random"]
+hiddenimports: list[str] = ["copartition._columns", "random"]
 
 # These optional integrations and their libraries are only bundled if the program imports them.
 excludedimports: list[str] = [

@@ -155,9 +155,10 @@ public final class Partitioner implements Serializable {
     /**
      * Finds a deserialized partitioner again.
      *
-     * @return the partitioner of this release with the same name
+     * @return the partitioner of this release with the same partitions
      */
     private Object readResolve() {
-        return named(name);
+        // Before 0.3.0, this plain name stood for the hash of version 5.0.
+        return named(name.equals("spring-cloud-stream") ? "spring-cloud-stream@5.0" : name);
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FileInputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
@@ -95,6 +97,36 @@ final class PartitionerTest {
                         + "wABG5hbWV0ABJMamF2YS9sYW5nL1N0cmluZzt4cHQAC3NhcmFtYTpoYXNo";
         assertEquals(
                 6, deserialize(Base64.getDecoder().decode(stored)).partition("customer-2", 12));
+    }
+
+    @Test
+    void everyStoredPartitionerOpensWithTheSamePartition() throws Exception {
+        Map<?, ?> stored;
+        try (var in = new ObjectInputStream(new FileInputStream("src/test/stored/0.3.0.ser"))) {
+            stored = (Map<?, ?>) in.readObject();
+        }
+        assertEquals(167, stored.size());
+        for (Map.Entry<?, ?> entry : stored.entrySet()) {
+            Partitioner read = (Partitioner) entry.getKey();
+            String result;
+            try {
+                result = String.valueOf(read.partition("a key that is longer than a window", 1000));
+            } catch (CopartitionException error) {
+                result = error.code();
+            }
+            assertEquals(entry.getValue(), result, read.name());
+        }
+    }
+
+    /** 0.2.1 wrote these bytes. */
+    @Test
+    void theStoredPlainNameOfSpringCloudStreamKeepsItsHash() throws Exception {
+        String stored =
+                "rO0ABXNyACFpby5naXRodWIuY29wYXJ0aXRpb24uUGFydGl0aW9uZXIAAAAAAAAAAQIAAU"
+                        + "wABG5hbWV0ABJMamF2YS9sYW5nL1N0cmluZzt4cHQAE3NwcmluZy1jbG91ZC1zdHJlYW0=";
+        Partitioner read = deserialize(Base64.getDecoder().decode(stored));
+        assertEquals("spring-cloud-stream@5.0", read.name());
+        assertThrows(CopartitionException.class, () -> Partitioner.named("spring-cloud-stream"));
     }
 
     @Test
