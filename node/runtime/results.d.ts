@@ -1441,6 +1441,12 @@ export interface Plan {
   readonly movedRecords?: number;
   /** The number of records with a null key. */
   readonly nullKeyRecords?: number;
+  /**
+   * The clients' default partitioners that explain the records too, but give some of the keys other
+   * new partitions than the one in to. If there are any, all counts are for that one, and the CLI
+   * exits with 3. It is absent if there are none, as when you name the partitioner.
+   */
+  readonly otherPartitioners?: string[];
   /** The total number of records. */
   readonly records?: number;
   /** True if moved_records and elsewhere_records are estimates; otherwise absent. */

@@ -11,8 +11,8 @@ use copartition::{PartitionCount, Rule, resolve};
 use copartition_analysis::report::{Severity, TerminalOptions};
 use copartition_analysis::{
     Analysis, AnalysisResult, InputContext, KeyDisplay, MoveCounter, ObservedTopic, Partitioning,
-    Plan, PlanOptions, PlanTotals, SimulatedAssigner, SpreadCounter, Status, TopicConfig,
-    VerifyOptions,
+    Plan, PlanAnalysis, PlanOptions, PlanTotals, SimulatedAssigner, SpreadCounter, Status,
+    TopicConfig, VerifyOptions,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 use fastrand::Rng;
@@ -905,5 +905,107 @@ fn the_default_is_refuted_if_only_another_rule_explains_every_record() -> TestRe
         analysis.read_source(source.as_mut())?;
         assert_eq!(analysis.finish()?.status(), expected, "{topic}");
     }
+    Ok(())
+}
+
+/// Starts a plan on `key_count` keys that each of the `writers` has written once.
+fn read_topic(
+    writers: &[(&str, u32)],
+    key_count: usize,
+    options: PlanOptions,
+    new_counts: &[u32],
+) -> TestResult<PlanAnalysis> {
+    let mut csv = String::from("key,partition\n");
+    let mut current_count = PartitionCount::try_from(1)?;
+    for &(name, count) in writers {
+        let Partitioning { resolved, partition_count } = partitioning(name, count)?;
+        current_count = partition_count;
+        for key in (0..key_count).map(|number| format!("user-{number}")) {
+            let partition =
+                resolved.partitioner.partition(Some(key.as_bytes()), partition_count)?;
+            csv += &format!("{key},{}\n", partition.ok_or("no partition")?);
+        }
+    }
+
+    let new_counts: Vec<_> = new_counts.iter().filter_map(|it| PartitionCount::new(*it)).collect();
+    let mut analysis = options.start_comparison(current_count, &new_counts)?;
+    let input = Box::new(std::io::Cursor::new(csv));
+    analysis.read_source(open(InputFormat::Csv, "a", input, &ReadOptions::default())?.as_mut())?;
+    Ok(analysis)
+}
+
+#[test]
+fn a_plan_passes_only_if_no_other_default_would_move_the_keys_elsewhere() -> TestResult {
+    let cases: [(&[(&str, u32)], usize, u32, Option<&str>); 11] = [
+        (&[("platformatic", 8)], 500, 12, Some("platformatic")),
+        (&[("java", 8)], 500, 12, Some("platformatic")),
+        (&[("java", 4), ("java", 8)], 500, 12, Some("platformatic")),
+        (&[("sarama", 1)], 500, 2, Some("sarama:hash")),
+        (&[("java", 2)], 1, 3, Some("kafka-rust")),
+        (&[("java", 8)], 500, 16, None),
+        (&[("java", 6)], 500, 8, None),
+        (&[("java", 6), ("java", 8)], 500, 12, None),
+        (&[("platformatic", 6)], 500, 8, None),
+        (&[("librdkafka", 4)], 500, 12, None),
+        (&[("sarama", 8)], 500, 12, None),
+    ];
+    for (writers, key_count, to, rival) in cases {
+        let plan = read_topic(writers, key_count, PlanOptions::default(), &[to])?.finish()?;
+        let others = &plan.totals.counted.as_ref().ok_or("no counts")?.other_partitioners;
+        let Some(rival) = rival else {
+            assert_eq!((plan.status(), others.len()), (Status::Passed, 0), "{writers:?}");
+            continue;
+        };
+        assert!(others.contains(&rival), "{writers:?}: {others:?}");
+        assert_eq!(plan.status(), Status::Unknown, "{writers:?}");
+        assert!(plan.totals.sentence.contains("; with java, "), "{}", plan.totals.sentence);
+        assert!(plan.moved.is_some_and(|moved| key_count == 1 || !moved.is_empty()));
+
+        // The report advises to name the partitioner. Naming the new one makes the moves known too.
+        let named = resolve(writers.first().ok_or("no writer")?.0).ok();
+        for options in [
+            PlanOptions { partitioner: named, ..PlanOptions::default() },
+            PlanOptions { to_partitioner: named, ..PlanOptions::default() },
+        ] {
+            let plan = read_topic(writers, key_count, options, &[to])?.finish()?;
+            assert_eq!(plan.status(), Status::Passed, "{writers:?}");
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn a_comparison_of_counts_cannot_tell_if_one_count_depends_on_the_partitioner() -> TestResult {
+    for (new_counts, status) in [([16, 32], Status::Passed), ([16, 12], Status::Unknown)] {
+        let analysis = read_topic(&[("java", 8)], 500, PlanOptions::default(), &new_counts)?;
+        let comparison = analysis.finish_comparison()?;
+        assert_eq!(comparison.status(), status);
+
+        let terminal = TerminalOptions { width: 1000, has_color: false, show_details: false };
+        let report = comparison.to_report("a").to_text(terminal);
+        assert_eq!(report.contains("platformatic"), status == Status::Unknown, "{report}");
+        assert!(report.contains("keys that move") && !report.contains(" - "), "{report}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_plan_names_the_hash_input_if_the_keys_were_read_in_another_form() -> TestResult {
+    let Partitioning { resolved, partition_count } = partitioning("java", 12)?;
+    let mut csv = String::from("key,partition\n");
+    for id in 1000_i64..1030 {
+        let partition = resolved.partitioner.partition(Some(&id.to_be_bytes()), partition_count)?;
+        csv += &format!("{id},{}\n", partition.ok_or("no partition")?);
+    }
+    let options = PlanOptions { to_partitions: PartitionCount::new(24), ..PlanOptions::default() };
+    let mut analysis = options.start(partition_count)?;
+    let input = Box::new(std::io::Cursor::new(csv));
+    analysis.read_source(open(InputFormat::Csv, "a", input, &ReadOptions::default())?.as_mut())?;
+
+    let plan = analysis.finish()?;
+    assert_eq!(plan.status(), Status::Unknown);
+    let terminal = TerminalOptions { width: 1000, has_color: false, show_details: false };
+    let report = plan.to_report("a", 10).to_text(terminal);
+    assert!(report.contains("the hash input is the number as a 64-bit long"), "{report}");
     Ok(())
 }

@@ -2521,6 +2521,15 @@ class Plan(Answer):
         return self._given.get("null_key_records")
 
     @property
+    def other_partitioners(self) -> list[str] | None:
+        """The clients' default partitioners that explain the records too, but give some of the keys
+        other new partitions than the one in to. If there are any, all counts are for that one,
+        and the CLI exits with 3. It is absent if there are none, as when you name the
+        partitioner.
+        """
+        return self._given.get("other_partitioners")
+
+    @property
     def records(self) -> int | None:
         """The total number of records."""
         return self._given.get("records")

@@ -18,9 +18,13 @@ pub struct CountComparison {
 }
 
 impl CountComparison {
-    /// Returns "cannot tell" if the keys that move could not be counted.
+    /// Returns "cannot tell" if that is the status of any count.
     pub fn status(&self) -> Status {
-        self.rows.first().map_or(Status::Unknown, PlanTotals::status)
+        self.most_doubtful_row().map_or(Status::Unknown, PlanTotals::status)
+    }
+
+    fn most_doubtful_row(&self) -> Option<&PlanTotals> {
+        self.rows.iter().find(|row| row.status() != Status::Passed).or(self.rows.first())
     }
 
     /// Returns whether only a sample was counted because the keys did not fit in memory.
@@ -30,7 +34,7 @@ impl CountComparison {
 
     /// Returns the report. `name` is the name of the input, or empty if there is none.
     pub fn to_report(&self, name: &str) -> Report {
-        let mut headline = self.rows.first().map(format_headline).unwrap_or_default();
+        let mut headline = self.most_doubtful_row().map(format_headline).unwrap_or_default();
         let has_reduction = self.rows.iter().any(PlanTotals::is_reduction);
         if has_reduction {
             headline += REDUCTION_NOTICE;
@@ -68,7 +72,10 @@ impl CountComparison {
     fn facts(&self) -> Vec<Fact> {
         // The facts about the input are the same in each row, but are complete only if keys move.
         let with_moves = self.rows.iter().find(|row| moved_share(row) != Some(0.0));
-        let Some(example) = with_moves.or(self.rows.first()) else { return Vec::new() };
+        let with_rivals = self.rows.iter().find(|row| row.other_partitioners_fact().is_some());
+        let Some(example) = with_rivals.or(with_moves).or(self.rows.first()) else {
+            return Vec::new();
+        };
 
         let mut facts = Vec::new();
         let remarks = example.load_remarks();
@@ -103,7 +110,8 @@ fn format_headline(totals: &PlanTotals) -> String {
 
     let noun = if counts.keys == 1 { "key" } else { "keys" };
     let sample_note = if counts.sampled { " in a sample" } else { "" };
-    let mut headline = format!("{} {noun}{sample_note} on {current_count}", counts.keys);
+    let label = counts.label_for(totals.from.partitioner);
+    let mut headline = format!("{label}{} {noun}{sample_note} on {current_count}", counts.keys);
     if let Some(share) = counts.fullest_share_before {
         headline += &format!("; the fullest gets {} of the records now", format_percent(share));
     }
@@ -113,7 +121,7 @@ fn format_headline(totals: &PlanTotals) -> String {
 /// Returns the share of the input's keys that moves, or without an input that of all possible keys.
 fn moved_share(totals: &PlanTotals) -> Option<f64> {
     let Some(counts) = &totals.counted else { return Some(totals.expected_share) };
-    (totals.status() == Status::Passed).then(|| counts.moved_keys as f64 / counts.keys as f64)
+    counts.has_moves().then(|| counts.moved_keys as f64 / counts.keys as f64)
 }
 
 fn fullest_share(totals: &PlanTotals) -> Option<f64> {

@@ -18,6 +18,7 @@ mod partitioning;
 mod record_totals;
 mod report;
 mod result;
+mod rivals;
 mod to_plan;
 
 use copartition::{PartitionCount, Resolved};

@@ -80,6 +80,8 @@ pub struct MoveCounter {
     pub(super) custom_formula: Option<String>,
     /// Which bytes of each key are hashed. Kafka's internal topics hash only a part of the key.
     hashed_form: HashedForm,
+    /// What else a known partitioner has hashed, such as a long that the input shows as text.
+    pub(super) other_hash_input: Option<HashedForm>,
     /// Set if the partitioner will be inferred from the records after reading.
     pub(super) inferred_sides: Option<InferredSides>,
     /// The inference over all records, if the current partitioner was inferred.
@@ -141,6 +143,7 @@ impl MoveCounter {
             partitioner_origin: PartitionerOrigin::Given,
             custom_formula: None,
             hashed_form: HashedForm::WholeKey,
+            other_hash_input: None,
             inferred_sides: None,
             inference: None,
             overflow: None,
@@ -364,6 +367,13 @@ impl MoveCounter {
         if self.explains_all_records(&[]) {
             return Some(Vec::new());
         }
+        let counts = self.infer_earlier_counts();
+        self.explains_all_records(&counts).then(|| counts.iter().map(|count| count.get()).collect())
+    }
+
+    /// Returns the partition counts before today's with which the current partitioner has written
+    /// records, in ascending order.
+    pub(super) fn infer_earlier_counts(&self) -> Vec<PartitionCount> {
         let inference = self.inference.clone().unwrap_or_else(|| self.run_inference());
         let mut counts = Vec::new();
         for component in &inference.components {
@@ -375,7 +385,12 @@ impl MoveCounter {
         }
         counts.sort_unstable();
         counts.dedup();
-        self.explains_all_records(&counts).then(|| counts.iter().map(|count| count.get()).collect())
+        counts
+    }
+
+    /// Returns whether the input has the partition of any record with a key.
+    pub(super) fn has_partitions(&self) -> bool {
+        self.keys.iter().any(|(_, records)| records.by_partition().next().is_some())
     }
 
     /// Returns whether each record of the keys in memory is where the current partitioner puts it,
@@ -408,9 +423,12 @@ impl MoveCounter {
         // Kafka's internal topics hash only an inner key, such as the key without its window.
         if inference.verdict == Verdict::OtherBytes
             && let Some(main_component) = inference.components.first()
-            && main_component.hashed_form.is_internal()
         {
-            self.hashed_form = main_component.hashed_form;
+            if main_component.hashed_form.is_internal() {
+                self.hashed_form = main_component.hashed_form;
+            } else {
+                self.other_hash_input = Some(main_component.hashed_form);
+            }
         }
         self.custom_formula = inference.sole_custom_formula().map(|custom| custom.formula.clone());
 
@@ -478,7 +496,7 @@ impl MoveCounter {
     }
 
     /// Returns where `key` goes on one side of the change.
-    fn place(&self, side: Partitioning, key: &[u8]) -> Placement {
+    pub(super) fn place(&self, side: Partitioning, key: &[u8]) -> Placement {
         self.hashed_form.place(side.partitioner(), Some(key), side.partition_count)
     }
 

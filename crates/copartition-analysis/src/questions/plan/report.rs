@@ -106,11 +106,13 @@ impl AnalysisResult for Plan {
 }
 
 impl PlanTotals {
-    /// Returns "cannot tell" if the moved keys could not be counted. Moving keys is the expected
-    /// outcome of a change, so it never fails the check.
+    /// Returns "cannot tell" if the moved keys could not be counted, or only for one of several
+    /// possible partitioners. Moving keys is the expected outcome of a change, so it never fails.
     pub(super) fn status(&self) -> Status {
         match &self.counted {
-            Some(counts) if counts.keys == 0 || counts.is_unexplained => Status::Unknown,
+            Some(counts) if !counts.has_moves() || !counts.other_partitioners.is_empty() => {
+                Status::Unknown
+            }
             _ => Status::Passed,
         }
     }
@@ -172,7 +174,27 @@ impl PlanTotals {
             );
             return vec![("why", reason)];
         }
-        self.inferred_partitioner_fact().into_iter().chain(self.misplaced_records_fact()).collect()
+        let partitioner =
+            self.other_partitioners_fact().or_else(|| self.inferred_partitioner_fact());
+        partitioner.into_iter().chain(self.misplaced_records_fact()).collect()
+    }
+
+    /// Names the partitioners that may have written the records instead of the counted one.
+    pub(super) fn other_partitioners_fact(&self) -> Option<Fact> {
+        let others = &self.counted.as_ref()?.other_partitioners;
+        let (explain, give) = match others.len() {
+            0 => return None,
+            1 => ("explains", "gives"),
+            _ => ("explain", "give"),
+        };
+        let text = format!(
+            "{} {explain} the records as well as {} does, but {give} keys other partitions of the \
+             {}. Name yours with -P",
+            others.join(", "),
+            self.from.partitioner,
+            self.to.partitions
+        );
+        Some(("partitioner", text))
     }
 
     /// Says how much of the load the fullest partition gets before and after the change.
@@ -234,9 +256,13 @@ impl PlanTotals {
         let Self { from, counted, partitioner_origin, .. } = self;
         let counts = counted.as_ref().filter(|counts| counts.misplaced_records > 0)?;
 
-        // In the first two cases, the headline already gives the number of misplaced records.
+        // Except in the last case, the headline already gives the number of misplaced records.
         let is_inferred = *partitioner_origin != PartitionerOrigin::Given;
-        let fact = if counts.is_unexplained && !is_inferred {
+        let fact = if counts.is_unexplained
+            && let Some(form) = self.other_hash_input
+        {
+            ("why", format!("the hash input is {}, not the key as it was read", form.description()))
+        } else if counts.is_unexplained && !is_inferred {
             let text = format!(
                 "{REASON}, or the producers ignore the key (specify the partitioner with -P)"
             );
@@ -426,11 +452,12 @@ pub(super) fn format_headline(
     if counts.is_unexplained {
         return format!("{}: cannot tell which keys move", counts.describe_misplaced(partitioner));
     }
+    let label = counts.label_for(partitioner);
     let sample_note = if sampled { " in a sample" } else { "" };
     let estimate_note = if counts.records_estimated { " (estimated)" } else { "" };
     if moved_keys == 0 && counts.misplaced_records > 0 {
         return format!(
-            "no key{sample_note} moves, but {}",
+            "{label}no key{sample_note} moves, but {}",
             counts.describe_misplaced(partitioner)
         );
     }
@@ -439,12 +466,26 @@ pub(super) fn format_headline(
     let key_percent = format_percent(moved_keys as f64 / keys as f64);
     let record_percent = format_percent(moved_records as f64 / keyed_records.max(1) as f64);
     format!(
-        "{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), affecting \
+        "{label}{moved_keys} of {keys} keys{sample_note} {verb} ({key_percent}), affecting \
          {record_percent} of the keyed records{estimate_note}"
     )
 }
 
 impl PlanCounts {
+    /// Returns whether the keys that move could be counted.
+    pub(super) const fn has_moves(&self) -> bool {
+        self.keys > 0 && !self.is_unexplained
+    }
+
+    /// Returns the start of a headline for numbers that hold only if `partitioner` wrote the
+    /// records. It is empty if no other partitioner would give other numbers.
+    pub(super) fn label_for(&self, partitioner: &str) -> String {
+        if self.other_partitioners.is_empty() {
+            return String::new();
+        }
+        format!("cannot tell which partitioner wrote the records; with {partitioner}, ")
+    }
+
     /// Says how many records are not on the partition that `partitioner` gives them.
     fn describe_misplaced(&self, partitioner: &str) -> String {
         let misplaced = self.misplaced_records;

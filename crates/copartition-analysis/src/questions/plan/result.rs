@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::checklist::Checklist;
-use crate::key::{KeyDisplay, PlacementKind, Policy, ShownKey};
+use crate::key::{HashedForm, KeyDisplay, PlacementKind, Policy, ShownKey};
 
 /// The result of `plan`: the keys that move when a partition count or a partitioner changes.
 #[derive(Clone, Debug, Serialize)]
@@ -69,6 +69,9 @@ pub struct PlanTotals {
     /// The formula that explains the records, if it belongs to no known partitioner.
     #[serde(skip)]
     pub(super) custom_formula: Option<String>,
+    /// What a known partitioner has hashed instead of the keys as they were read.
+    #[serde(skip)]
+    pub(super) other_hash_input: Option<HashedForm>,
 }
 
 /// How a plan's partitioner before the change was chosen.
@@ -132,6 +135,11 @@ pub struct PlanCounts {
     /// It is null in the same cases as fullest_share_before, but a new partitioner that you name
     /// need not explain the records.
     pub fullest_share_after: Option<f64>,
+    /// The clients' default partitioners that explain the records too, but give some of the keys
+    /// other new partitions than the one in to. If there are any, all counts are for that one, and
+    /// the CLI exits with 3. It is absent if there are none, as when you name the partitioner.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub other_partitioners: Vec<&'static str>,
     /// The number of records that have a key.
     #[serde(skip)]
     pub(super) keyed_records: u64,
