@@ -156,20 +156,53 @@ fn excessive_aliases_nesting_and_tokens_are_rejected() {
     let merges = doubling_chain(|n| format!("{{<<: [*a{n}, *a{n}]}}"));
     let long = format!("a: &a {}\nb: [{}]", "x".repeat(1 << 16), "*a,".repeat(100));
     for (name, text, expected) in [
-        ("a.yml", format!("a0: &a0 x\n{lists}"), "limit of 1000 settings"),
-        ("a.yml", format!("a0: &a0 {{x: 1}}\n{merges}"), "limit of 1000 settings"),
+        ("a.yml", format!("a0: &a0 x\n{lists}"), "limit of 10000 settings"),
+        ("a.yml", format!("a0: &a0 {{x: 1}}\n{merges}"), "limit of 10000 settings"),
         ("a.yml", long, "limit of 4194304 bytes"),
         ("a.yml", "a: &a [*a]".into(), "inside its own anchor"),
         ("a.yml", "- ".repeat(10_000), "limit of 64 levels"),
-        ("a.yml", format!("[{}", "a,".repeat(1 << 20)), "limit of 200000 tokens"),
-        ("a.json", format!("[{}", "1,".repeat(1 << 20)), "limit of 200000 tokens"),
-        ("a.toml", "a.".repeat(1 << 20), "limit of 200000 tokens"),
+        ("a.yml", format!("[{}", "a,".repeat(1 << 20)), "limit of 500000 tokens"),
+        ("a.json", format!("[{}", "1,".repeat(1 << 20)), "limit of 500000 tokens"),
+        ("a.toml", "a.".repeat(1 << 20), "limit of 500000 tokens"),
         ("a.toml", format!("a = {}", "[".repeat(10_000)), "must be valid TOML"),
         ("a.toml", format!("{}a = 1", "a.".repeat(10_000)), "must be valid TOML"),
-        ("a.ini", "[a]\n".repeat(10_000), "limit of 1000 settings"),
+        ("a.ini", "[a]\n".repeat(20_000), "limit of 10000 settings"),
         ("a.json", "[".repeat(10_000), "nesting depth"),
     ] {
         let actual = parse_to_lines(name, text).concat();
         assert!(actual.contains(expected), "{expected}: {actual}");
+    }
+}
+
+#[test]
+fn a_file_may_have_10000_settings() {
+    for (name, separator) in [("a.yml", ": "), ("a.properties", "="), ("a.toml", " = ")] {
+        let text = |count| (0..count).map(|n| format!("a{n}{separator}1\n")).collect::<String>();
+        assert_eq!(parse_to_lines(name, text(10_000)).len(), 10_000, "{name}");
+        assert!(parse_to_lines(name, text(10_001)).concat().contains("limit of 10000 settings"));
+    }
+}
+
+#[test]
+fn the_error_for_a_placeholder_of_maven_names_the_built_file() {
+    for line in ["version: @project.version@", "caf\u{e9}: [a, @project.name@]"] {
+        let error = parse_to_lines("application.yml", format!("info:\r\n  {line}\r\n")).concat();
+        assert!(
+            error.starts_with("application.yml:2: ") && error.ends_with("target/classes"),
+            "{error}"
+        );
+    }
+    assert!(!parse_to_lines("a.yml", "a: 'b@c\n").concat().contains("Maven"));
+    assert_eq!(parse_to_lines("a.yml", "a: '@project.version@'"), ["a=@project.version@"]);
+}
+
+#[test]
+fn only_spring_reads_plain_yes_and_no_as_booleans() {
+    let values = "a: [yes, On, NO, off, 'yes', yES]\n";
+    let read = |text: String| parse_to_lines("a.yml", text).join(" ");
+    assert!(read(values.into()).starts_with("a.0=yes a.1=On a.2=NO a.3=off a.4=yes a.5=yES"));
+    for spring in ["spring: {b: 1}", "---\nspring.b: 1"] {
+        let expected = "a.0=true a.1=true a.2=false a.3=false a.4=yes a.5=yES";
+        assert!(read(format!("{values}{spring}")).starts_with(expected));
     }
 }

@@ -598,3 +598,78 @@ fn the_opentelemetry_exporters_settings_are_known_as_its_files_write_them() {
         ("otel@0.166.0", "a.yaml", "partition_aware_batching: {enabled: true}", "3 ?"),
     ]);
 }
+
+/// Files in which a Spring producer gets settings from a source that is not read.
+const FILES_WITH_IMPORTS: [(&str, &str); 10] = [
+    ("a.yml", "spring.config.import: kafka.yml"),
+    ("a.yml", "spring: {config: {import: [a.yml, b.yml]}, kafka.consumer.group-id: g}"),
+    ("a.yml", "spring: {config.import: a.yml, kafka.producer: {bootstrap-servers: k, acks: 1}}"),
+    ("a.properties", "spring.config.import[0]=configserver:\nspring.kafka.bootstrap-servers=k"),
+    ("a.env", "SPRING_CONFIG_ADDITIONALLOCATION=/config/"),
+    ("a.yml", "services: {a: {environment: [SPRING_CONFIG_ADDITIONAL_LOCATION=/config/]}}"),
+    ("a.yml", "services: {spring: {environment: {JAVA_OPTS: -Dspring.config.location=/a.yml}}}"),
+    ("a.yml", "services: {a: {command: [java, -jar, a.jar, --spring.config.location=/a.yml]}}"),
+    ("a.yml", "services: {a: {extends: {file: common.yml, service: base}}}"),
+    ("a.yml", "services: {a: {env_file: a.env}}"),
+];
+
+/// Returns the argument that a finding advises for another source without a partitioner.
+fn advised_argument(checked: &CheckedConfig) -> &str {
+    let mut hints = checked.settings.iter().filter_map(|it| it.text.split_once("none, pass "));
+    hints.next().unwrap().1.trim_matches('\'')
+}
+
+#[test]
+fn a_source_that_is_not_read_does_not_pass_until_an_argument_decides() {
+    for (name, text) in FILES_WITH_IMPORTS {
+        for client in ["spring-kafka", "java"] {
+            let checked = check(client, name, text, &[]);
+            assert_eq!(checked.passed, None, "{text}");
+            let decided = check(client, name, text, &[advised_argument(&checked)]);
+            assert_eq!(decided.passed, Some(true), "{text}");
+        }
+    }
+}
+
+#[test]
+fn every_client_has_an_argument_for_its_default() {
+    let text = "services: {a: {extends: base}}";
+    for row in copartition::CLIENTS.iter().filter(|row| row.default && row.is_current()) {
+        let expected = CheckConfigOptions::default().run(row.name).unwrap().partitioner;
+        let checked = check(row.name, "a.yml", text, &[]);
+        let argument = advised_argument(&checked).replace(r"'\''", "'").replace("'\"'\"'", "'");
+        assert_eq!(
+            check(row.name, "a.yml", text, &[&argument]).partitioner,
+            expected,
+            "{argument}"
+        );
+    }
+}
+
+#[test]
+fn an_import_keeps_a_fault_but_overrides_a_matching_setting() {
+    let with_import = |setting: &str| {
+        let text = format!("spring.config.import: a.yml\nspring.kafka.properties.{setting}");
+        check("spring-kafka", "a.yml", &text, &[]).passed
+    };
+    assert_eq!(with_import("partitioner.class: RR"), Some(false));
+    assert_eq!(with_import("partitioner.ignore.keys: maybe"), Some(false));
+    assert_eq!(with_import("partitioner.ignore.keys: false"), None);
+
+    for text in ["spring.config.import: ''", "spring.config.name: a", "spring.profiles.active: a"] {
+        assert_eq!(check("spring-kafka", "a.yml", text, &[]).passed, Some(true), "{text}");
+    }
+}
+
+#[test]
+fn a_file_without_settings_cannot_tell() {
+    for name in ["a.yml", "a.properties", "a.env", "a.toml", "stdin"] {
+        for text in ["", "\n", "# nothing\n"] {
+            assert_eq!(check("java", name, text, &[]).passed, None, "{name}");
+            assert_eq!(check("librdkafka", name, text, &[]).passed, None, "{name}");
+        }
+    }
+    assert_eq!(check("java", "a.yml", "port: 80", &[]).passed, Some(true));
+    let with_argument = check("librdkafka", "a.yml", "", &["partitioner=murmur2_random"]);
+    assert_eq!(with_argument.passed, Some(true));
+}

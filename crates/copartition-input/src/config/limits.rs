@@ -12,7 +12,7 @@ const MAX_NAME_BYTES: usize = 1024;
 
 /// Maximum number of tokens in a file. This is far more than `MAX_SETTINGS` settings need, even
 /// with comments.
-const MAX_TOKENS: usize = 200 * MAX_SETTINGS;
+const MAX_TOKENS: usize = 50 * MAX_SETTINGS;
 
 pub(super) fn too_many_settings_error() -> String {
     format!("the file exceeds the limit of {MAX_SETTINGS} settings")

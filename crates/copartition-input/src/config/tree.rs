@@ -3,6 +3,8 @@
 //! Each parser fills a [`ValueTree`]. [`ValueTree::flatten`] then turns `{"a": {"b": 1}}` into one
 //! setting with the path `a`, `b` and the value `1`.
 
+use std::collections::HashSet;
+
 use copartition_analysis::limits::MAX_SETTINGS;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 
@@ -55,6 +57,20 @@ impl ValueTree {
             flattener.walk(PathSegment::Document(number), document, 0)?;
         }
         Ok(Some(flattener.settings.settings))
+    }
+
+    /// Returns whether the node `id` is a map with the name `spring`, or a name below it.
+    pub(super) fn has_spring_settings(&self, id: NodeId) -> bool {
+        let Node::Map(children) = self.node(id) else { return false };
+        let mut names = children.iter().step_by(2).filter_map(|name| self.scalar_text(*name));
+        names.any(|name| name.split('.').next() == Some("spring"))
+    }
+
+    /// Replaces the node `id`.
+    pub(super) fn replace(&mut self, id: NodeId, node: Node) {
+        if let Some(old) = self.0.get_mut(id) {
+            *old = node;
+        }
     }
 
     fn node(&self, id: NodeId) -> &Node {
@@ -171,12 +187,16 @@ impl<'a> Flattener<'a> {
             }
         }
 
+        let mut names = HashSet::new();
+        if !merged_maps.is_empty() {
+            names.extend(entries.iter().map(|(name, _)| *name));
+        }
         for &map in merged_maps.into_iter().flatten() {
             for entry in self.map_entries(map, depth + 1)? {
                 if entries.len() > MAX_SETTINGS {
                     return Err(too_many_settings_error());
                 }
-                if entries.iter().all(|(name, _)| *name != entry.0) {
+                if names.insert(entry.0) {
                     entries.push(entry);
                 }
             }

@@ -27,6 +27,8 @@ pub(super) struct MergedEvaluation {
     pub(super) notes: Vec<ClientNote>,
     /// Whether [`ClientConfig::is_back_end_known`] is true for every producer.
     pub(super) is_back_end_known: bool,
+    /// Whether a setting selects the partitioner of every producer.
+    pub(super) has_partitioner_choice: bool,
     pub(super) producers: Vec<CheckedProducer>,
 }
 
@@ -47,6 +49,7 @@ impl MergedEvaluation {
         let mut producers = Vec::new();
         let mut common_notes: Vec<ClientNote> = Vec::new();
         let mut is_back_end_known = true;
+        let mut has_partitioner_choice = true;
 
         for producer in &scopes.producers {
             let config = client.with_settings(scopes.settings_of(producer));
@@ -59,6 +62,7 @@ impl MergedEvaluation {
                 common_notes.retain(|common| notes.iter().any(|note| note.text == common.text));
             }
             is_back_end_known &= config.is_back_end_known();
+            has_partitioner_choice &= config.has_partitioner_choice();
             producers.push(checked);
         }
 
@@ -68,6 +72,7 @@ impl MergedEvaluation {
             unrelated_names: Vec::new(),
             notes: common_notes,
             is_back_end_known,
+            has_partitioner_choice,
             producers,
         };
         for (scoped, finding) in scopes.settings.iter().zip(worst_findings) {
@@ -77,6 +82,14 @@ impl MergedEvaluation {
             }
         }
         merged
+    }
+
+    /// Makes the partitioner of each producer unknown.
+    pub(super) fn forget_decisions(&mut self) {
+        self.decision = Decision::default();
+        for producer in &mut self.producers {
+            producer.decision = Decision::default();
+        }
     }
 
     /// Lists a setting that has no finding. All settings that were parsed out of one value share

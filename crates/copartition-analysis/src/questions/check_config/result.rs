@@ -59,6 +59,9 @@ pub struct CheckedConfig {
     /// The services and containers that are not counted as producers: servers, consumers, and
     /// services that are unrelated to Kafka.
     pub other_services: Vec<String>,
+    /// Whether the file has no settings, and no argument selects a partitioner either.
+    #[serde(skip)]
+    pub(super) has_only_empty_file: bool,
 }
 
 /// One of several producers in a configuration.

@@ -10,6 +10,7 @@ use copartition::{CLIENTS, Client};
 
 use super::file_setting::SettingValue;
 use super::quotes::QuoteHandling;
+use super::reference::Reference;
 use super::syntax::{
     ends_with_quoted_whitespace, has_dotted_suffix, split_name_and_value, strip_code_comment,
     strip_code_syntax, strip_relaxed_suffix, to_dotted_words, trim_quotes, unwrap_nested_maps,
@@ -34,8 +35,8 @@ pub(super) enum Uncertainty {
     Quotes,
     /// The value contains further settings, which could not be parsed.
     UnparsedSettings,
-    /// The setting refers to another file of environment variables.
-    OtherFile,
+    /// The setting refers to another source of settings.
+    OtherSource(Reference),
 }
 
 /// How specific a setting is to its producer. If two settings have the same known name, the one
@@ -163,11 +164,11 @@ impl<'a> Setting<'a> {
         names: &'a NamesInFile,
         file_value: &'a SettingValue,
         quote_handling: QuoteHandling,
-        refers_to_other_file: bool,
+        reference: Option<Reference>,
     ) -> Self {
         self.names_in_file = Some(names);
-        if refers_to_other_file {
-            self.uncertainty = Some(Uncertainty::OtherFile);
+        if let Some(reference) = reference {
+            self.uncertainty = Some(Uncertainty::OtherSource(reference));
             return self;
         }
 
@@ -274,9 +275,12 @@ impl<'a> Setting<'a> {
         self.name.rsplit(['.', '_']).next() == Some("PARTITIONER")
     }
 
-    /// Returns whether the setting refers to another file of variables, as `env_file` does.
-    pub(super) fn refers_to_other_file(&self) -> bool {
-        self.uncertainty == Some(Uncertainty::OtherFile)
+    /// Returns how the setting refers to another source of settings, if it does.
+    pub(super) const fn reference(&self) -> Option<Reference> {
+        match self.uncertainty {
+            Some(Uncertainty::OtherSource(reference)) => Some(reference),
+            _ => None,
+        }
     }
 
     /// Returns whether the client receives quotes as part of the value.

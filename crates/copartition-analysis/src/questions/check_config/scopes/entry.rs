@@ -17,6 +17,7 @@ use std::ops::Range;
 use super::super::client_config::ClientConfig;
 use super::super::file_setting::{FileSetting, PathSegment, SettingValue, join_path};
 use super::super::quotes::QuoteHandling;
+use super::super::reference::Reference;
 use super::super::setting::{NamesInFile, Setting};
 use super::name_level::NameLevel;
 use super::programs::{Program, SettingUsage, find_programs, to_safe_label};
@@ -43,8 +44,8 @@ pub(super) struct Entry {
     names_in_file: Option<NamesInFile>,
     /// The value as the file's parser returned it, if that may differ from the value in `text`.
     file_value: SettingValue,
-    /// Whether the setting refers to variables that are not in this file.
-    refers_to_other_file: bool,
+    /// Present if the setting refers to settings that are not read.
+    pub(super) reference: Option<Reference>,
     /// The levels between the program and the name that the client sees.
     pub(super) context_levels: Vec<String>,
     /// The profile that the setting is restricted to.
@@ -150,7 +151,7 @@ impl Entry {
                 public: join_path(public_path),
             }),
             file_value: if is_code { SettingValue::None } else { setting.value.clone() },
-            refers_to_other_file: usage.refers_to_other_file,
+            reference: usage.reference,
             context_levels: context.levels,
             profile: context.profile,
             activated_profiles: parse_activated_profiles(setting),
@@ -167,7 +168,7 @@ impl Entry {
             text: text.into(),
             names_in_file: None,
             file_value: SettingValue::None,
-            refers_to_other_file: false,
+            reference: None,
             context_levels: Vec::new(),
             profile: None,
             activated_profiles: Vec::new(),
@@ -194,7 +195,7 @@ impl Entry {
         Some(Self {
             text: format!("{name}={value}"),
             file_value: SettingValue::None,
-            refers_to_other_file: false,
+            reference: None,
             origin: Origin::Argument { replaces: Some(index) },
             ..replaced.clone()
         })
@@ -212,7 +213,7 @@ impl Entry {
             names,
             &self.file_value,
             quote_handling,
-            self.refers_to_other_file,
+            self.reference,
         )
     }
 }

@@ -147,7 +147,7 @@ impl SettingEvidence {
             precedence,
             is_relevant,
             has_problem: role == Role::Producer && is_relevant && isolated_config.has_problem(),
-            is_shared: is_in_default_section || is_global_argument,
+            is_shared: is_in_default_section || is_global_argument || entry.reference.is_some(),
             path: to_block_path(&levels),
             markers,
         }

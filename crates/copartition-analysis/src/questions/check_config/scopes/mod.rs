@@ -148,6 +148,13 @@ impl<'a> ProducerFinder<'a> {
         if program.may_be_client && !has_consumer_setting {
             return true;
         }
+        // An application's own file can import all settings of its producer.
+        let has_reference = |analyzed: &AnalyzedEntry<'_>| {
+            analyzed.entry.reference.is_some() && !analyzed.entry.is_inert
+        };
+        if !program.is_service && self.file_entries(program).any(has_reference) {
+            return true;
+        }
         !program.is_admin_tool && evidence().any(SettingEvidence::indicates_producer)
     }
 

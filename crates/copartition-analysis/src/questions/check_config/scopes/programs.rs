@@ -5,7 +5,8 @@
 //! other file describes a single program. A program is identified by its **root**, which is the
 //! path that all its settings start with, such as `services.orders`.
 
-use super::super::file_setting::{FileSetting, PathSegment};
+use super::super::file_setting::{FileSetting, PathSegment, SettingValue};
+use super::super::reference::Reference;
 
 /// A program, and the settings that it receives.
 #[derive(Default)]
@@ -33,13 +34,13 @@ pub(super) struct SettingUsage {
     /// Whether no program receives this setting, because it is a Compose template (`x-...`),
     /// Kubernetes metadata or status, or part of a `valueFrom` reference.
     pub(super) is_inert: bool,
-    /// Whether the setting refers to variables that are not in this file.
-    pub(super) refers_to_other_file: bool,
+    /// Present if the setting refers to settings that are not read.
+    pub(super) reference: Option<Reference>,
 }
 
 /// The fields of a service by which a Compose file is recognized.
-const COMPOSE_SERVICE_FIELDS: [&str; 6] =
-    ["build", "command", "entrypoint", "env_file", "environment", "image"];
+const COMPOSE_SERVICE_FIELDS: [&str; 7] =
+    ["build", "command", "entrypoint", "env_file", "environment", "extends", "image"];
 
 /// The length of a Compose service's root: the document, `services`, and the service's name.
 const COMPOSE_ROOT_LENGTH: usize = 3;
@@ -92,7 +93,7 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<SettingU
             let program = structure.new_program(root, is_service, index);
             programs.push(RootedProgram { root, program });
         }
-        usages.push(structure.find_usage(&setting.path, root));
+        usages.push(structure.find_usage(setting, root));
     }
 
     resolve_references(&structure, &mut programs, &mut usages);
@@ -119,7 +120,8 @@ fn resolve_references<'a>(
         let Some(reference) = ResourceReference::parse(setting) else { continue };
         let target = programs.iter().find(|rooted| structure.is_target(rooted.root, &reference));
         let Some(target) = target else {
-            usage.refers_to_other_file = reference.import == Import::AllVariables;
+            usage.reference =
+                (reference.import == Import::AllVariables).then_some(Reference::Variables);
             continue;
         };
 
@@ -145,7 +147,7 @@ fn resolve_references<'a>(
 /// Clears [`Program::may_be_client`] for each service that shows no sign of Kafka.
 ///
 /// A service stays a possible client if it mentions Kafka, as in `depends_on: [kafka]`, if it has
-/// variables in another file, or if it runs the same image, and so the same code, as such a
+/// settings in another source, or if it runs the same image, and so the same code, as such a
 /// service.
 fn rule_out_unrelated_services(
     file: &[FileSetting],
@@ -154,7 +156,7 @@ fn rule_out_unrelated_services(
 ) {
     let may_use_kafka = |program: &Program| {
         program.setting_indexes.iter().any(|&index| {
-            usages.get(index).is_some_and(|usage| usage.refers_to_other_file)
+            usages.get(index).is_some_and(|usage| usage.reference.is_some())
                 || file.get(index).is_some_and(mentions_kafka)
         })
     };
@@ -332,8 +334,12 @@ impl<'a> FileStructure<'a> {
         mentions("create") && !mentions("parse.key") && !mentions("produce")
     }
 
-    /// Returns how the program at `root` uses the setting at `path`.
-    fn find_usage(&self, path: &[PathSegment], root: &[PathSegment]) -> SettingUsage {
+    /// Returns how the program at `root` uses `setting`.
+    fn find_usage(&self, setting: &FileSetting, root: &[PathSegment]) -> SettingUsage {
+        let path = setting.path.as_slice();
+        let is_empty = setting.value == SettingValue::None || setting.value_text() == Some("");
+        let import =
+            (!is_empty && Reference::is_spring_import(path)).then_some(Reference::SpringImport);
         // The file's parser has already copied the value that `valueFrom` names into its variable.
         let is_value_reference = path.iter().any(|segment| segment.name() == Some("valueFrom"));
         if root.is_empty() {
@@ -341,7 +347,7 @@ impl<'a> FileStructure<'a> {
             return SettingUsage {
                 program_path_length: 0,
                 is_inert: is_template || is_value_reference,
-                refers_to_other_file: false,
+                reference: import,
             };
         }
 
@@ -349,7 +355,11 @@ impl<'a> FileStructure<'a> {
         SettingUsage {
             program_path_length: root.len() + usize::from(VARIABLE_FIELDS.contains(&field)),
             is_inert: ["metadata", "status"].contains(&field) || is_value_reference,
-            refers_to_other_file: field == "env_file",
+            reference: match field {
+                "env_file" => Some(Reference::Variables),
+                "extends" if self.is_compose => Some(Reference::Extends),
+                _ => import,
+            },
         }
     }
 }
