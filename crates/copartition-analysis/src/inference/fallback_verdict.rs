@@ -29,7 +29,14 @@ const MAX_STAYS_PER_INTERLEAVING: usize = 4;
 /// partitioning would give them. Lowering it reports more topics with split keys as ignoring keys.
 const MIN_SCATTER_RATIO: f64 = 0.7;
 
-/// Returns the verdict and its p-value, which is 0 except for [`Verdict::Constant`].
+/// Keys are few if the `n^k` ways to put them on their partitions are fewer than 2 to this power:
+/// up to 63 keys on 2 partitions, 24 on 6, and 17 on 12. The inference can then miss two
+/// partitioners or two partition counts, which put each key on at most two partitions.
+/// `tests/README.md` of this crate has the measurement.
+const FEW_KEYS_BITS: f64 = 64.0;
+
+/// Returns the verdict and its p-value, which is 1 for [`Verdict::TooFew`], and otherwise 0 except
+/// for [`Verdict::Constant`].
 ///
 /// With two partitions, 22 keys on one partition are [`Verdict::Constant`], but 20 may be chance.
 pub(super) fn choose_fallback_verdict(
@@ -61,8 +68,13 @@ pub(super) fn choose_fallback_verdict(
     let are_keys_ignored = split_keys >= MIN_SPLIT_KEYS
         && !is_less_scattered_than_random(observations)
         && !do_keys_move_in_phases(observations);
-    let verdict = if are_keys_ignored { Verdict::KeysIgnored } else { Verdict::None };
-    (verdict, 0.0)
+    if !are_keys_ignored {
+        return (Verdict::None, 0.0);
+    }
+
+    let may_be_two_rules = key_count as f64 * partitions.log2() < FEW_KEYS_BITS
+        && group_by_key(observations).all(|group| group.len() <= 2);
+    if may_be_two_rules { (Verdict::TooFew, 1.0) } else { (Verdict::KeysIgnored, 0.0) }
 }
 
 /// Returns whether split keys stay on a partition for several records, and seldom return to it.

@@ -10,7 +10,8 @@ use serde::Serialize;
 pub enum Verdict {
     /// All keys are null or empty.
     NoKeys,
-    /// There are too few keys, so a rule that fits may fit by chance.
+    /// There are too few keys: a rule that fits may fit by chance, or keys are split for a reason
+    /// that they do not show.
     TooFew,
     /// One candidate rule explains every key.
     One,

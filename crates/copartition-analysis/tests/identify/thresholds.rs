@@ -209,3 +209,55 @@ fn keys_are_reported_as_ignored_only_if_enough_repeated_keys_are_split() -> Test
     }
     Ok(())
 }
+
+/// Returns the verdict for keys that are each on `partitions_per_key` partitions, at random.
+fn verdict_for_scattered_keys(
+    partition_count: u32,
+    key_count: u32,
+    partitions_per_key: u32,
+) -> TestResult<Verdict> {
+    let mut rng = Rng::with_seed(5);
+    let mut records = Vec::new();
+    for id in 0..key_count {
+        let mut partitions: Vec<u32> = (0..partition_count).collect();
+        rng.shuffle(&mut partitions);
+        partitions.truncate(partitions_per_key as usize);
+        records.extend(partitions.into_iter().map(|partition| (format!("shop-{id}"), partition)));
+    }
+    rng.shuffle(&mut records);
+    Ok(identify_keys(partition_count, records)?.verdict)
+}
+
+/// Constrains `FEW_KEYS_BITS`.
+#[test]
+fn few_keys_on_two_partitions_each_are_not_called_ignored() -> TestResult {
+    for (partition_count, few) in [(2, 63), (6, 24), (12, 17)] {
+        assert_eq!(verdict_for_scattered_keys(partition_count, few, 2)?, Verdict::TooFew);
+        assert_eq!(verdict_for_scattered_keys(partition_count, few + 1, 2)?, Verdict::KeysIgnored);
+    }
+    assert_eq!(verdict_for_scattered_keys(12, 4, 3)?, Verdict::KeysIgnored);
+    Ok(())
+}
+
+/// This is the measurement behind `FEW_KEYS_BITS`.
+#[test]
+#[ignore = "is slow: `cargo xtask test --full` runs it"]
+fn two_hashes_are_never_said_to_ignore_the_keys() -> TestResult {
+    let grown =
+        [(2, 3), (2, 4), (3, 4), (6, 8)].map(|(old, new)| [("murmur2", old), ("murmur2", new)]);
+    let shared = [2, 3, 6].map(|count| [("murmur2", count), ("crc32", count)]);
+    for producers @ [_, (_, partition_count)] in grown.into_iter().chain(shared) {
+        for (topic, key_count) in (4..80).step_by(2).enumerate() {
+            let mut records = Vec::new();
+            for (rule, count) in producers {
+                let (rule, count) = (find_rule(rule)?, PartitionCount::try_from(i64::from(count))?);
+                let keys = (0..key_count).map(|id| format!("shop-{topic}-{id}"));
+                records
+                    .extend(keys.map(|key| (key.clone(), rule.partition(key.as_bytes(), count))));
+            }
+            let verdict = identify_keys(partition_count, records)?.verdict;
+            assert_ne!(verdict, Verdict::KeysIgnored, "{producers:?}, {key_count} keys");
+        }
+    }
+    Ok(())
+}

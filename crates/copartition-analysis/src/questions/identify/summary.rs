@@ -133,6 +133,10 @@ impl Inference {
             Verdict::TooFew if partition_count == 1 => {
                 "cannot tell: with one partition, every partitioner puts every key there".into()
             }
+            Verdict::TooFew if self.split_key_count > 0 => format!(
+                "{} of the {} keys are on two partitions, and they are too few to name the cause",
+                self.split_key_count, self.key_count
+            ),
             Verdict::TooFew => self.describe_too_few_keys(&clients),
             Verdict::One => {
                 format!("matches {clients}{equivalents} for {all_keys}")
