@@ -59,13 +59,17 @@ function renderReference(/** @type {string} */ reference) {
 }
 
 /**
- * Copies a text, and says so on the button for a moment.
+ * Copies a text, and says on the button for a moment whether the browser has allowed that.
  * @param {string} text
  * @param {HTMLElement} button
  * @param {string} label The button's usual text.
  */
 export async function copy(text, button, label) {
-  await navigator.clipboard.writeText(text.trim())
-  button.textContent = 'Copied'
+  try {
+    await navigator.clipboard.writeText(text.trim())
+    button.textContent = 'Copied'
+  } catch {
+    button.textContent = 'Not allowed to copy'
+  }
   setTimeout(() => (button.textContent = label), 1500)
 }

@@ -54,6 +54,9 @@ async function answer(question, file) {
     return JSON.parse(decoder.decode(new Uint8Array(buffer, address + 4, length)))
   } catch (error) {
     if (error instanceof DownloadError) return { isDownloadError: true }
+    if (['NotReadableError', 'NotFoundError'].includes(error.name)) {
+      return { error: `${file.name}: the file has changed or moved; choose the file again` }
+    }
     return { error: file ? `${file.name}: cannot be read in this browser (${error.message})` : error.message }
   }
 }

@@ -4,9 +4,10 @@
 
 import assert from 'node:assert/strict'
 import { execSync, spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
+import { tmpdir } from 'node:os'
 import { extname, join } from 'node:path'
 import { after, afterEach, before, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
@@ -356,6 +357,39 @@ test('the plan takes a list of keys, but no pairs of which one is incomplete', a
   await paste(page, javaPairs().replaceAll(/,\d+/g, ''))
   await fill(page, { 'topic-partitions': 50 })
   assert.equal(await page.textContent('#plan .source'), 'For the records in the pasted keys')
+})
+
+test('a click on the logo keeps the input', async () => {
+  const page = await open()
+  await paste(page, javaPairs())
+  await page.click('header .name')
+  await answered(page)
+  assert.equal(await page.inputValue('#pairs'), javaPairs())
+})
+
+test('a file that was edited after it was chosen must be chosen again', async (t) => {
+  const directory = mkdtempSync(join(tmpdir(), 'page-'))
+  t.after(() => rmSync(directory, { recursive: true }))
+  const file = join(directory, 'keys.csv')
+  writeFileSync(file, `key,partition\n${javaPairs()}\n`)
+  const page = await open()
+  await chooseFile(page, file)
+  writeFileSync(file, 'key,partition\nuser-1,2\n')
+  await fill(page, { 'topic-partitions': 50 })
+  assert.match(await page.textContent('#identified .error'), /choose the file again/)
+})
+
+test('a button says so if the browser does not let it copy', async () => {
+  const page = await open({ permissions: [] })
+  await page.click('#share')
+  await page.waitForSelector('#share:text-is("Not allowed to copy")')
+})
+
+test('the plan is shown if several partitioners explain the records', async () => {
+  const page = await open()
+  await paste(page, [...realPartitions('java', 'java', 16)].slice(0, 200).filter(([key]) => /^[\w-]+$/.test(key)).join('\n'))
+  await fill(page, { 'topic-partitions': 16, to: 24 })
+  assert.match(await page.textContent('#plan'), /cannot tell which partitioner.*platformatic/s)
 })
 
 test('the address of a section keeps what was typed', async () => {
@@ -835,6 +869,7 @@ test('the button of an example in the docs copies no prompt and no output', asyn
   for (const [path, file] of [
     ['docs/python/', 'docs/python.md'],
     ['docs/words/', 'docs/words.md'],
+    ['docs/tasks/scan-a-cluster/', 'docs/tasks/scan-a-cluster.md'],
     ['docs/clients/hashed-input/', 'docs/clients/hashed-input.md'],
   ]) {
     const prompt = /^(?:>>>|\.\.\.|\$)(?: |$)/
@@ -899,6 +934,21 @@ test('every picture of every page exists', () => {
     pictures.filter((path) => !existsSync(join(SITE, path))),
     [],
   )
+})
+
+test('every link leads to a file of the site, also if that is served under a path', () => {
+  const root = 'https://host/project/'
+  const broken = []
+  for (const file of readdirSync(SITE, { recursive: true })) {
+    if (!file.endsWith('.html')) continue
+    const html = readFileSync(join(SITE, file), 'utf8')
+    for (const [, target] of html.matchAll(/<(?:a|link|script)\b[^>]*? (?:href|src)="([^"]*)"/g)) {
+      const { origin, pathname } = new URL(target, root + file)
+      const path = (origin + pathname).replace(root, '')
+      if (origin === 'https://host' && !existsSync(join(SITE, path))) broken.push([file, target])
+    }
+  }
+  assert.deepEqual(broken, [])
 })
 
 test('on a phone, code in a table of the docs breaks only between words', async () => {

@@ -183,6 +183,9 @@ fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dy
             let to_partitions = Some(to.parse()?);
             let options = PlanOptions { to_partitions, ..Default::default() };
             let analysis = topic.analyze(records, |count| options.start(count))?;
+            if analysis.is_plain_text_file {
+                return Err(format!("{}: the lines have no partitions", topic.name).into());
+            }
             serialize_topic_response(analysis, &topic.name)
         }
         #[cfg(feature = "records")]
@@ -223,7 +226,7 @@ fn serialize_topic_response(
     analysis: TopicAnalysis<impl AnalysisResult>,
     file_name: &str,
 ) -> Result<String, Box<dyn Error>> {
-    let TopicAnalysis { result, notes, coverage } = analysis;
+    let TopicAnalysis { result, notes, coverage, .. } = analysis;
     let report = result.to_report(file_name, defaults::TOP).with_coverage(&coverage);
     Ok(serde_json::to_string(&Response { notes, ..Response::new(&result, &report) })?)
 }

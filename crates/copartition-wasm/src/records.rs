@@ -35,6 +35,8 @@ pub(crate) struct TopicAnalysis<R> {
     pub(crate) notes: Vec<String>,
     /// How much of the topic the records cover.
     pub(crate) coverage: Coverage,
+    /// Whether each line of a file was taken for a key, which is possible for any text.
+    pub(crate) is_plain_text_file: bool,
 }
 
 impl Records {
@@ -71,7 +73,14 @@ impl Records {
         let notes = note.into_iter().chain(info.warnings).collect();
         let mut result = analysis.finish()?;
         result.set_context(&InputContext { key_origin, ..InputContext::default() });
-        Ok(TopicAnalysis { result, notes, coverage })
+        let is_plain_text_file = format == InputFormat::Lines && !self.is_pasted();
+        Ok(TopicAnalysis { result, notes, coverage, is_plain_text_file })
+    }
+
+    /// Returns whether the records were pasted into the web page in `site/`, which asks for lines
+    /// such as `user-3,5`. Pasted text has no file name, and so no extension.
+    fn is_pasted(&self) -> bool {
+        !self.name.contains('.')
     }
 
     /// Detects the format of `content`, and returns a source that reads its records from the start.
@@ -81,15 +90,12 @@ impl Records {
         partition_count: Option<PartitionCount>,
         purpose: ReadPurpose,
     ) -> Result<DetectedInput, analysis::Error> {
-        // The web page in `site/` asks the user to paste lines such as `user-3,5`. Pasted text has
-        // no file name, and so no extension.
-        let is_pasted = !self.name.contains('.');
         let options = ReadOptions {
             key_field: self.key_field.clone().map(KeyField::Single),
             partition_field: self.partition_field.clone(),
             partition_count,
             purpose,
-            expects_key_partition_pairs: is_pasted,
+            expects_key_partition_pairs: self.is_pasted(),
             ..ReadOptions::default()
         };
         let reader = Box::new(Cursor::new(Rc::clone(content)));

@@ -125,6 +125,31 @@ fn an_invalid_request_gets_an_error_that_names_the_problem() {
 }
 
 #[test]
+fn a_mistyped_partition_of_a_pasted_pair_is_named_by_its_line() {
+    let request = json!({ "identify": { "name": "the pasted keys", "partitions": 6 } });
+    for prefix in ["user-", "tenant:1:user:"] {
+        for empty_lines in [0, 2] {
+            let pairs = ["0,1", "1,2", "2,x", "3,4"].map(|pair| format!("{prefix}{pair}\n"));
+            let text = "\n".repeat(empty_lines) + &pairs.concat();
+            let response = send_request(&request, text.as_bytes());
+            let error = response["error"].as_str().unwrap();
+            let line = format!(":{}: ", empty_lines + 3);
+            assert!(error.contains(&line) && error.contains("2,x"), "{error}");
+        }
+    }
+}
+
+#[test]
+fn a_plan_takes_pasted_lines_for_keys_but_not_those_of_a_file() {
+    let plan = |name: &str| {
+        let topic = json!({ "name": name, "partitions": 12 });
+        send_request(&json!({ "plan-topic": { "to": 24, "topic": topic } }), b"Ann\nBob\n")
+    };
+    assert_eq!(plan("the pasted keys")["answer"]["keys"], 2);
+    assert_eq!(plan("letter.txt")["error"], "letter.txt: the lines have no partitions");
+}
+
+#[test]
 fn only_an_error_that_options_would_resolve_suggests_a_header() {
     for (records, suggests_header) in
         [("a,1\nb,1\nc,3\n", true), ("Partition:1\ta:b\tv\nPartition:2\tc:d\tv\n", false)]

@@ -42,6 +42,11 @@ pub fn create_directory(directory: &Path) -> Result {
     fs::create_dir_all(directory).map_err(|error| Error::with_context(directory.display(), error))
 }
 
+/// Removes a file.
+pub fn remove_file(path: &Path) -> Result {
+    fs::remove_file(path).map_err(|error| Error::with_context(path.display(), error))
+}
+
 /// Removes a directory with its contents. A directory that does not exist is not an error.
 pub fn remove_directory(directory: &Path) -> Result {
     match fs::remove_dir_all(directory) {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 
 use crate::error::Result;
-use crate::files::{copy, read, remove_directory, write};
+use crate::files::{copy, read, remove_directory, remove_file, write};
 use crate::process::run;
 use crate::workspace::Workspace;
 use crate::{npm, virtualenv, wasm};
@@ -102,7 +102,10 @@ fn build_docs(workspace: &Workspace) -> Result {
     copy(&workspace.path("site/zensical.toml"), &configuration)?;
     let python = virtualenv::create_for_group(workspace, "site")?;
     let arguments = ["-m", "zensical", "build", "--strict", "--clean", "--config-file"];
-    run(workspace.command(python).args(arguments).arg(configuration).env("NO_COLOR", "1"))
+    run(workspace.command(python).args(arguments).arg(configuration).env("NO_COLOR", "1"))?;
+
+    // The links of this page are absolute, so they fail if the site is served under a path.
+    remove_file(&workspace.target_path("site/404.html"))
 }
 
 /// Fills `target/pages` with every file that links and pictures lead to, starting at the two READMEs.
@@ -121,8 +124,9 @@ fn collect_pages(workspace: &Workspace) -> Result {
         }
 
         let markdown = strip_fence_annotations(&read(&root.join(&file))?);
-        // The language `pycon` marks the prompts of a Python session, which are then not copied.
-        let markdown = group_into_tabs(&markdown.replace("```python\n>>> ", "```pycon\n>>> "));
+        // These languages mark the prompts of a session, so that only its commands are copied.
+        let markdown = markdown.replace("```python\n>>> ", "```pycon\n>>> ");
+        let markdown = group_into_tabs(&markdown.replace("```text\n$ ", "```console\n$ "));
         let directory = file.parent().unwrap_or(Path::new(""));
         let (markdown, linked_files) = rewrite_links(&markdown, &root, directory);
         for linked in

@@ -468,7 +468,7 @@ impl Settings {
             return (headline, Severity::Failure);
         }
 
-        let versions = format_since_version(self.since);
+        let versions = format_since_version(self.since.filter(|_| self.version.is_none()));
         let headline = if self.is_set_already {
             format!("{name}{versions} matches {target} already: no change is needed")
         } else if is_in_use {

@@ -319,8 +319,8 @@ pub(super) const ROWS: &[Row] = &[
         .setting(Setting::named("partitionKeyExpression").unset())
         .partitioner("java")
         .since("1.1.0")
-        .checked("1.1.0"..="5.0.0")
-        .read("spring-cloud/spring-cloud-stream 472a0faec KafkaMessageChannelBinder", DELEGATES_TO_JAVA),
+        .checked("1.1.0"..="5.1.1")
+        .read("spring-cloud/spring-cloud-stream 93857b839 KafkaMessageChannelBinder", DELEGATES_TO_JAVA),
     Row::client("spring-kafka")
         .setting(Setting::named("spring.kafka.producer.properties.partitioner.class").unset())
         .partitioner("java")

@@ -446,7 +446,7 @@ impl Explanation {
     /// Adds a table of every partitioner. A star marks the default of a current client.
     fn add_all_partitioners(&self, report: &mut Report) {
         let rows = self.answers.iter().map(|answer| {
-            let star = if answer.default { "* " } else { "  " };
+            let star = if is_default_of_named_client(answer) { "* " } else { "  " };
             TableRow::Cells(vec![
                 format_optional_number(answer.partition.map(i64::from)),
                 format!("{star}{}", answer.partitioner.name()),
@@ -456,7 +456,7 @@ impl Explanation {
                 snake_case_to_words(answer.hashed_input.name()),
             ])
         });
-        report.add_heading("Every partitioner (* is a client's default)");
+        report.add_heading("Every partitioner (* is that client's default)");
         report.add_table(
             [
                 TableColumn::number("partition"),
@@ -469,6 +469,17 @@ impl Explanation {
             rows,
         );
     }
+}
+
+/// Returns whether a partitioner is the default of the client in its name. `librdkafka:murmur2` is
+/// not, although it is the default of a client that is built on librdkafka.
+fn is_default_of_named_client(answer: &PartitionerAnswer) -> bool {
+    let name = answer.partitioner.name();
+    let is_default_of = |(client, _)| {
+        let mut rows = CLIENTS.iter().filter(|row| row.name == client);
+        rows.any(|row| row.partitioner == name && row.usage == Usage::Default)
+    };
+    answer.default && name.split_once(':').is_none_or(is_default_of)
 }
 
 /// Appends `text` to the fact with this label, or adds a new fact.

@@ -45,7 +45,7 @@ impl HintFinder<'_> {
     ) -> Error {
         let needs_partitions = self.options.purpose == ReadPurpose::KeysAndPartitions;
         let hint = self.suggest_flags(guesses);
-        if hint.is_none()
+        if (hint.is_none() || self.options.expects_key_partition_pairs)
             && matches!(fallback, Fallback::Unconfirmed | Fallback::NoKeyField(_))
             && let Some(error) = mistyped_line::find_error(self.head, self.options)
         {

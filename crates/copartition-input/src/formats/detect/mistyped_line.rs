@@ -48,7 +48,7 @@ pub(super) fn find_error(head: &InputHead, options: &ReadOptions) -> Option<Erro
     let first_line = sample.first()?;
 
     let splits = find_splits(head);
-    let (position, fitting_count) = splits
+    let (position, _) = splits
         .iter()
         .filter(|split| split.alignment.is_none())
         .flat_map(|split| {
@@ -60,10 +60,11 @@ pub(super) fn find_error(head: &InputHead, options: &ReadOptions) -> Option<Erro
             let count = sample.iter().filter(|line| position.has_partition(line, limit)).count();
             (position, count)
         })
-        .max_by_key(|(_, count)| *count)?;
-    if 2 * fitting_count < sample.len() {
-        return None;
-    }
+        .filter(|(_, count)| 2 * count >= sample.len())
+        // A pair ends with its partition, even if its key contains numbers too.
+        .max_by_key(|(position, count)| {
+            (options.expects_key_partition_pairs && position.index.is_none(), *count)
+        })?;
 
     let (number, line) = lines.find(|(_, line)| !position.has_partition(line, limit))?;
     let range = options.partition_count.map(|count| format!(" (0 to {})", count.get() - 1));
