@@ -831,7 +831,7 @@ fn the_error_for_a_malformed_console_consumer_line_has_its_line_number() {
 mod parquet {
     use std::fs::File;
 
-    use copartition_input::open_parquet;
+    use copartition_input::{KeyField, open_parquet};
 
     use super::*;
 
@@ -883,10 +883,14 @@ mod parquet {
         Ok(())
     }
 
+    fn with_format(column: &str, key_format: KeyFormat) -> ReadOptions {
+        ReadOptions { key_format, is_key_format_explicit: true, ..with_key(column) }
+    }
+
     #[test]
     fn a_numeric_column_is_serialized_by_the_key_format() -> Result<()> {
         let first_key = |column: &str, key_format| {
-            let result = read(&path("snappy"), &ReadOptions { key_format, ..with_key(column) })?;
+            let result = read(&path("snappy"), &with_format(column, key_format))?;
             Ok::<_, String>(result.records.first().and_then(|(record, _)| record.key.clone()))
         };
         assert_eq!(first_key("id", KeyFormat::Utf8)?, Some(b"-60".to_vec()));
@@ -912,7 +916,7 @@ mod parquet {
     #[test]
     fn a_logical_type_gives_its_value_and_not_its_physical_bytes() -> Result<()> {
         let first_key = |column: &str, key_format| {
-            let result = read(&path("types"), &ReadOptions { key_format, ..with_key(column) })?;
+            let result = read(&path("types"), &with_format(column, key_format))?;
             Ok::<_, String>(result.records.first().and_then(|(record, _)| record.key.clone()))
         };
         for (column, text) in [
@@ -1009,6 +1013,14 @@ mod parquet {
     /// Writes a file of one row, whose columns hold the given texts. Returns its path, and the
     /// position of the last column's first page.
     fn write_row(name: &str, columns: &[(&str, &str)]) -> Result<(String, usize)> {
+        write_row_with(name, columns, Default::default())
+    }
+
+    fn write_row_with(
+        name: &str,
+        columns: &[(&str, &str)],
+        properties: ::parquet::file::properties::WriterProperties,
+    ) -> Result<(String, usize)> {
         use ::parquet::data_type::ByteArrayType;
         use ::parquet::file::writer::SerializedFileWriter;
 
@@ -1017,7 +1029,7 @@ mod parquet {
         let schema = ::parquet::schema::parser::parse_message_type(&schema)?;
         let path = format!("{}/{name}.parquet", env!("CARGO_TARGET_TMPDIR"));
         let mut writer =
-            SerializedFileWriter::new(File::create(&path)?, schema.into(), Default::default())?;
+            SerializedFileWriter::new(File::create(&path)?, schema.into(), properties.into())?;
         let mut group = writer.next_row_group()?;
         for (_, text) in columns {
             let mut column = group.next_column()?.ok_or("a column is missing")?;
@@ -1042,6 +1054,102 @@ mod parquet {
         assert!(error.ends_with("add --key-field key --partition-field partition"), "{error}");
         let options = ReadOptions { partition_field: Some("partition".into()), ..with_key("key") };
         assert_eq!(read(&path, &options)?.records.len(), 1);
+        Ok(())
+    }
+
+    #[test]
+    fn a_page_is_not_inflated_beyond_the_size_in_its_header() -> Result<()> {
+        use ::parquet::basic::Compression::{BROTLI, GZIP, LZ4, LZ4_RAW, SNAPPY, ZSTD};
+        use ::parquet::file::properties::{WriterProperties, WriterVersion};
+
+        let key = "k".repeat(3000);
+        let unbounded = [GZIP(Default::default()), BROTLI(Default::default())];
+        for compression in
+            unbounded.into_iter().chain([LZ4, LZ4_RAW, SNAPPY, ZSTD(Default::default())])
+        {
+            for version in [WriterVersion::PARQUET_1_0, WriterVersion::PARQUET_2_0] {
+                let properties = WriterProperties::builder()
+                    .set_compression(compression)
+                    .set_writer_version(version)
+                    .set_dictionary_enabled(false);
+                let (path, start) =
+                    write_row_with("inflated", &[("key", &key)], properties.build())?;
+                assert_eq!(read(&path, &with_key("key"))?.records.len(), 1, "{compression}");
+
+                // The header's second field is the size, as a varint of two bytes. This one is 64.
+                let mut bytes = fs::read(&path)?;
+                bytes.splice(start + 3..start + 5, [0x80, 1]);
+                fs::write(&path, bytes)?;
+                let error = read(&path, &with_key("key")).err().ok_or("the page was read")?;
+                let is_stopped = error.contains("inflates to more than the 64 bytes");
+                assert_eq!(is_stopped, unbounded.contains(&compression), "{compression}: {error}");
+            }
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_page_in_the_frame_format_of_lz4_is_not_inflated_beyond_its_size() -> Result<()> {
+        use std::io::Write as _;
+
+        use ::parquet::basic::Compression;
+        use ::parquet::file::properties::WriterProperties;
+
+        let properties = WriterProperties::builder().set_compression(Compression::LZ4);
+        let key: String = (0..500).map(|number| format!("{number},")).collect();
+        let (path, start) = write_row_with("frame", &[("key", &key)], properties.build())?;
+        let mut frame = lz4_flex::frame::FrameEncoder::new(Vec::new());
+        frame.write_all(&[0; 100_000])?;
+        let frame = frame.finish()?;
+
+        // The page starts with its size in Hadoop's format, which has four bytes for the key's length.
+        let mut bytes = fs::read(&path)?;
+        let size = u32::try_from(key.len() + 4)?.to_be_bytes();
+        let page = start + memchr::memmem::find(bytes.split_at(start).1, &size).ok_or("no page")?;
+        bytes.splice(page..page + frame.len(), frame);
+        fs::write(&path, bytes)?;
+        let error = read(&path, &with_key("key")).err().unwrap_or_default();
+        assert!(error.contains("inflates to more than"), "{error}");
+        Ok(())
+    }
+
+    #[test]
+    fn a_changed_byte_in_a_page_with_a_checksum_is_an_error() -> Result<()> {
+        assert_eq!(read(&path("checksums"), &with_key("text"))?.records.len(), 120);
+        let mut bytes = fs::read(path("checksums"))?;
+        let key = memchr::memmem::find(&bytes, b"user-3").ok_or("no key")?;
+        bytes.splice(key..key + 6, *b"user-4");
+        let damaged = format!("{}/checksums.parquet", env!("CARGO_TARGET_TMPDIR"));
+        fs::write(&damaged, bytes)?;
+        assert!(read(&damaged, &with_key("text")).is_err_and(|error| error.contains("checksum")));
+        Ok(())
+    }
+
+    #[test]
+    fn integers_need_a_key_format_unless_their_partitions_are_checked() -> Result<()> {
+        use ReadPurpose::{EachKey, Keys, KeysAndPartitions, PartitionLoad};
+
+        let is_refused = |options: &ReadOptions| {
+            read(&path("none"), options).err().is_some_and(|error| error.contains("--key-format"))
+        };
+        for key in ["id", "short", "count"] {
+            for purpose in [EachKey, Keys, PartitionLoad, KeysAndPartitions] {
+                let options = ReadOptions { purpose, ..with_key(key) };
+                let partition_field = Some("log.partition".into());
+                let checked = ReadOptions { partition_field, ..options.clone() };
+                assert_eq!(is_refused(&options), purpose != KeysAndPartitions, "{purpose:?}");
+                assert_eq!(is_refused(&checked), purpose == EachKey, "{purpose:?}");
+                assert!(!is_refused(&ReadOptions { is_key_format_explicit: true, ..options }));
+            }
+        }
+        let joined = KeyField::Joined(vec!["id".into(), "short".into()], ":".into());
+        for key_field in [joined, "text".into()] {
+            read(&path("none"), &ReadOptions { key_field: Some(key_field), ..with_key("") })?;
+        }
+
+        let partitioner = copartition::Partitioner::find("debezium:partition_routing");
+        let error = read(&path("none"), &ReadOptions { partitioner, ..with_key("id") }).err();
+        assert!(error.is_some_and(|error| error.ends_with("in the topic's records instead")));
         Ok(())
     }
 

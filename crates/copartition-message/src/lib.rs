@@ -30,5 +30,6 @@ pub use invisible::escape_invisible;
 pub use secret::may_be_base64_fragment;
 pub use shell_quoting::{shell_quote, shell_quote_option, shell_quote_path};
 
-/// The largest number of settings in one client configuration file. Kafka clients know about 200.
-pub const MAX_SETTINGS: usize = 1000;
+/// The largest number of settings in one configuration file. Kafka clients know about 200, but a
+/// large Compose file has thousands.
+pub const MAX_SETTINGS: usize = 10_000;

@@ -8,8 +8,8 @@ use std::fs::File;
 use std::io::{self, IsTerminal, Read, Seek};
 
 use clap::Args;
-use copartition::PartitionCount;
 use copartition::key::KeyFormat;
+use copartition::{PartitionCount, Partitioner};
 use copartition_analysis::ErrorKind;
 use copartition_analysis::KeyOrigin;
 use copartition_analysis::records::{KEY_SEPARATOR, LabelSource, RecordFilter, RecordSource};
@@ -30,6 +30,8 @@ pub(crate) struct ReadRequirements {
     /// soon as it arrives, as `place` does.
     pub(crate) purpose: ReadPurpose,
     pub(crate) partition_count: Option<PartitionCount>,
+    /// The partitioner that computes the keys' partitions, if the command has one.
+    pub(crate) partitioner: Option<&'static Partitioner>,
     /// What `identify --by` groups the records by.
     pub(crate) label: Option<LabelSource>,
     /// The filter that the command applies to the records.
@@ -258,6 +260,7 @@ impl FileArgs {
             date_order: self.date_order,
             partition_count: requirements.partition_count,
             purpose: requirements.purpose,
+            partitioner: requirements.partitioner,
             ..ReadOptions::default()
         })
     }

@@ -295,6 +295,7 @@ impl ComparedInput<'_> {
         let requirements = ReadRequirements {
             purpose: ReadPurpose::KeysAndPartitions,
             partition_count: Some(self.partition_count),
+            partitioner: None,
             label: None,
             filter: self.filter,
         };

@@ -17,9 +17,10 @@ use copartition_analysis::{Error, KeyOrigin};
 use super::dump_tools;
 use super::field_mapping::{FieldMapping, RowKind};
 use super::parquet_column::ParquetColumn;
+use super::parquet_inflation::InflationCheck;
 use super::parquet_pages::{CheckedPageReader, PageFile};
 use super::parser::RowSink;
-use super::read_options::ReadOptions;
+use super::read_options::{KeyField, ReadOptions, ReadPurpose};
 use super::record_builder::RecordBuilder;
 use super::row::{
     Cell, FIXED_SLOT_COUNT, KEY_SLOT, OFFSET_SLOT, PARTITION_SLOT, Row, TIMESTAMP_SLOT, VALUE_SLOT,
@@ -93,6 +94,14 @@ impl ParquetSource {
             columns.push((slot, column.map_err(|message| Error::in_source(name, message))?));
         }
 
+        if let Some((_, key)) = columns.iter().find(|(slot, _)| *slot == KEY_SLOT)
+            && ParquetColumn::has_integers(&schema.column(key.index))
+        {
+            let has_partitions = mapping.field_name(PARTITION_SLOT).is_some();
+            require_key_format(&key.path, has_partitions, options)
+                .map_err(|message| Error::in_source(name, message))?;
+        }
+
         Ok(Self {
             name: name.into(),
             reader,
@@ -150,12 +159,18 @@ impl ParquetSource {
                 }
                 _ => "write the file without its large values, or with smaller row groups".into(),
             };
-            let file = Arc::new(PageFile { file: Arc::clone(&self.page_file), hint: hint.into() });
-            let pages =
-                Box::new(SerializedPageReader::new(file, chunk, self.rows_left_in_group, None)?);
+            let file = Arc::new(PageFile {
+                file: Arc::clone(&self.page_file),
+                hint: hint.into(),
+                page_size: Arc::default(),
+            });
+            let rows = self.rows_left_in_group;
             let descriptor = chunk.column_descr_ptr();
-            let pages =
-                CheckedPageReader { pages, max_definition_level: descriptor.max_def_level() };
+            let pages = CheckedPageReader {
+                inflation: InflationCheck::new(&file, chunk, rows)?,
+                pages: Box::new(SerializedPageReader::new(file, chunk, rows, None)?),
+                max_definition_level: descriptor.max_def_level(),
+            };
             column.reader = Some(get_column_reader(descriptor, Box::new(pages)));
             let size = chunk.uncompressed_size();
             bytes += usize::try_from(size).unwrap_or(0);
@@ -315,6 +330,33 @@ fn open_column(
         ));
     }
     Ok(column)
+}
+
+/// Fails if the integers in the key's column `field` would be hashed as text, with nothing to show
+/// that the producer does so. Partitions in the input show it, unless the command ignores them.
+fn require_key_format(
+    field: &str,
+    has_partitions: bool,
+    options: &ReadOptions,
+) -> Result<(), String> {
+    let is_checked = match options.purpose {
+        ReadPurpose::KeysAndPartitions => true,
+        ReadPurpose::Keys | ReadPurpose::PartitionLoad => has_partitions,
+        ReadPurpose::EachKey => false,
+    };
+    let is_one_column = matches!(options.key_field, None | Some(KeyField::Single(_)));
+    if is_checked || !is_one_column || options.has_key_format() {
+        return Ok(());
+    }
+
+    let refusal = options.partitioner.and_then(|it| it.check_key_format(KeyFormat::Long).err());
+    Err(match refusal {
+        Some(refusal) => format!("column {field} has integers, and {refusal}"),
+        None => format!(
+            "column {field} has integers, whose bytes depend on the producer's serializer: add \
+             --key-format long or int, or utf8 if it sends them as text"
+        ),
+    })
 }
 
 /// Returns whether a column uses LZO, the only compression that the Parquet crate cannot read.

@@ -95,6 +95,16 @@ impl ParquetColumn {
         }
     }
 
+    /// Returns whether a column holds plain integers, as opposed to decimals, dates or times.
+    pub(super) fn has_integers(column: &ColumnDescriptor) -> bool {
+        matches!(column.physical_type(), Type::INT32 | Type::INT64)
+            && column.logical_type_ref() != Some(&LogicalType::Unknown)
+            && matches!(
+                ValueType::from_descriptor(column),
+                ValueType::AsStored | ValueType::Unsigned(_)
+            )
+    }
+
     /// Returns whether the column's values could be keys.
     pub(super) fn can_be_key(&self) -> bool {
         self.value_type != ValueType::Other

@@ -6,12 +6,15 @@
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use bytes::Bytes;
 use parquet::basic::Encoding;
 use parquet::column::page::{Page, PageMetadata, PageReader};
 use parquet::errors::{ParquetError, Result};
 use parquet::file::reader::{ChunkReader, Length};
+
+use super::parquet_inflation::InflationCheck;
 
 /// The largest page after decompression. With values of 10 kB, DuckDB's dictionary pages reach
 /// 246 MB.
@@ -31,6 +34,8 @@ pub(super) struct PageFile {
     pub(super) file: Arc<File>,
     /// What the user can do about a page that is too large.
     pub(super) hint: Arc<str>,
+    /// The size after decompression that the last header declared.
+    pub(super) page_size: Arc<AtomicU64>,
 }
 
 /// The stream of one page header, which fails if the page is too large.
@@ -38,6 +43,7 @@ pub(super) struct PageHeaderReader {
     input: BufReader<File>,
     is_checked: bool,
     hint: Arc<str>,
+    page_size: Arc<AtomicU64>,
 }
 
 impl Length for PageFile {
@@ -51,7 +57,8 @@ impl ChunkReader for PageFile {
 
     fn get_read(&self, start: u64) -> Result<PageHeaderReader> {
         let input = self.file.get_read(start)?;
-        Ok(PageHeaderReader { input, is_checked: false, hint: Arc::clone(&self.hint) })
+        let (hint, page_size) = (Arc::clone(&self.hint), Arc::clone(&self.page_size));
+        Ok(PageHeaderReader { input, is_checked: false, hint, page_size })
     }
 
     fn get_bytes(&self, start: u64, length: usize) -> Result<Bytes> {
@@ -61,14 +68,15 @@ impl ChunkReader for PageFile {
 
 impl Read for PageHeaderReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if !std::mem::replace(&mut self.is_checked, true)
-            && let Some(size) = parse_page_size(self.input.fill_buf()?)
-            && size > MAX_PAGE_BYTES
-        {
-            return Err(io::Error::other(format!(
-                "a page has {size} bytes, and the limit is {MAX_PAGE_BYTES}: {}",
-                self.hint
-            )));
+        if !std::mem::replace(&mut self.is_checked, true) {
+            let size = parse_page_size(self.input.fill_buf()?).unwrap_or(MAX_PAGE_BYTES);
+            if size > MAX_PAGE_BYTES {
+                return Err(io::Error::other(format!(
+                    "a page has {size} bytes, and the limit is {MAX_PAGE_BYTES}: {}",
+                    self.hint
+                )));
+            }
+            self.page_size.store(size, Ordering::Relaxed);
         }
         self.input.read(buffer)
     }
@@ -86,6 +94,7 @@ fn parse_page_size(header: &[u8]) -> Option<u64> {
 /// Wraps the page reader of a column with one value per row, and checks each page.
 pub(super) struct CheckedPageReader {
     pub(super) pages: Box<dyn PageReader>,
+    pub(super) inflation: Option<InflationCheck>,
     /// The column's highest definition level.
     pub(super) max_definition_level: i16,
 }
@@ -151,6 +160,9 @@ fn take_varint(bytes: &mut &[u8]) -> Option<u64> {
 
 impl PageReader for CheckedPageReader {
     fn get_next_page(&mut self) -> Result<Option<Page>> {
+        if let Some(inflation) = &mut self.inflation {
+            inflation.check_next_page()?;
+        }
         match self.pages.get_next_page()? {
             Some(page) if self.check(&page).is_none() => {
                 Err(ParquetError::General("a page claims too many values".into()))
@@ -164,6 +176,9 @@ impl PageReader for CheckedPageReader {
     }
 
     fn skip_next_page(&mut self) -> Result<()> {
+        if let Some(inflation) = &mut self.inflation {
+            inflation.compressed_pages.skip_next_page()?;
+        }
         self.pages.skip_next_page()
     }
 }

@@ -3,8 +3,8 @@
 //! A key is *lost* if the dump does not have its original bytes, for example because the dump tool
 //! replaced those that are not UTF-8 with U+FFFD. The [glossary](crate#glossary) defines *slot*.
 
-use copartition::PartitionCount;
 use copartition::key::KeyFormat;
+use copartition::{PartitionCount, Partitioner};
 
 use copartition_analysis::records::{LabelSource, RecordFilter};
 
@@ -52,6 +52,9 @@ pub struct ReadOptions {
     pub partition_count: Option<PartitionCount>,
     /// What the records are read for.
     pub purpose: ReadPurpose,
+    /// The partitioner that the user has named for keys without a partition. It decides what the
+    /// error about a column of integers advises.
+    pub partitioner: Option<&'static Partitioner>,
     /// Whether the input is a regular file rather than a pipe or a terminal. This only matters with
     /// `ReadPurpose::EachKey`: detection may then read ahead, since no writer is waiting for a
     /// result.

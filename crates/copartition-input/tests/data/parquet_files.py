@@ -50,6 +50,9 @@ for compression, options in {
 path = folder / f"pyarrow-{pyarrow.__version__}-brotli.parquet"
 parquet.write_table(table.select(["text"]), path, compression="brotli")
 
+path = folder / f"pyarrow-{pyarrow.__version__}-checksums.parquet"
+parquet.write_table(table.select(["text"]), path, compression="none", write_page_checksum=True)
+
 keys = [None if n % 10 == 0 else f"user-{n}" for n in range(200)]
 encodings = {"lengths": "DELTA_LENGTH_BYTE_ARRAY", "prefixes": "DELTA_BYTE_ARRAY"}
 for version in "1", "2":
