@@ -124,7 +124,7 @@ pub use key::{
     SchemaLanguage, ShownKey, delivery_note, hashed_input_note, interpret_key, key_hex, key_notes,
     place_record, redacted_digest,
 };
-pub use observed::{KeyOccurrence, ObservedTopic, SOURCE_PARTITION_HEADERS};
+pub use observed::{KeyOccurrence, ObservedTopic};
 pub use questions::check_config::{
     CheckConfigOptions, CheckedConfig, ClientLikeness, ClientNote, Effect, FileSetting,
     PathSegment, ProducerScope, SettingFinding, SettingValue,

@@ -4,16 +4,9 @@
 //! need not explain their partitions. Only headers show that, and a few records with a header do
 //! not: a dead letter that is sent back to its source topic can keep its headers.
 
-use std::ffi::CStr;
-
 use copartition::{PartitionCount, Partitioner, Placement};
 
-use crate::records::{Batch, BatchPlacements};
-
-/// The headers in which Spring for Apache Kafka stores a record's partition in its source topic, as
-/// four bytes. The first is for dead-letter topics, and the second for retry topics.
-pub const SOURCE_PARTITION_HEADERS: [&CStr; 2] =
-    [c"kafka_dlt-original-partition", c"kafka_original-partition"];
+use crate::records::{Batch, BatchPlacements, DeadLetter};
 
 /// How a topic's records relate to the source partition in their headers. No count depends on the
 /// order of the records.
@@ -25,6 +18,8 @@ pub(crate) struct DeadLetterCounts {
     on_source_partition: u64,
     /// The number of records that have no header with a source partition.
     without_header: u64,
+    /// How many of those are dead letters of Kafka Connect.
+    from_connect: u64,
     /// The number of keyed records that are on neither their source partition nor the partition
     /// that Java's client chooses. Spring lets that client choose if the topic lacks the source
     /// partition.
@@ -42,12 +37,16 @@ impl DeadLetterCounts {
         for (row, record) in batch.records().enumerate() {
             self.records = self.records.saturating_add(record.weight);
             match batch.dead_letter_mark(row) {
-                Some(true) => {
+                Some(DeadLetter::OnSourcePartition) => {
                     self.on_source_partition =
                         self.on_source_partition.saturating_add(record.weight);
                     continue;
                 }
-                Some(false) => {}
+                Some(DeadLetter::OnOtherPartition) => {}
+                Some(DeadLetter::FromConnect) => {
+                    self.from_connect = self.from_connect.saturating_add(record.weight);
+                    self.without_header = self.without_header.saturating_add(record.weight);
+                }
                 None => self.without_header = self.without_header.saturating_add(record.weight),
             }
             if let Some(Placement::Partition(expected)) = java_placements.get(row)
@@ -69,9 +68,14 @@ impl DeadLetterCounts {
         is_excused.then_some(self.foreign_records)
     }
 
-    /// Returns whether any record has a header with its source partition.
+    /// Returns whether any record has the header of a dead letter.
     pub(crate) const fn has_headers(&self) -> bool {
-        self.without_header < self.records
+        self.without_header < self.records || self.from_connect > 0
+    }
+
+    /// Returns whether most records are dead letters, whose keys may come from several topics.
+    pub(crate) const fn excuse_key_forms(&self) -> bool {
+        self.on_source_partition.saturating_add(self.from_connect) > self.records / 2
     }
 
     /// Returns whether most records are on their source partition.

@@ -10,6 +10,7 @@ use std::ops::Sub;
 
 use copartition::{Kernel, Keys, Validity};
 
+use super::dead_letter::DeadLetter;
 use super::key_table::KEYS_PER_PREFETCH;
 use super::line_blocks::LineBlockReader;
 use crate::error::Error;
@@ -41,7 +42,7 @@ pub struct Batch {
     partitions: Vec<Option<u32>>,
     weights: Vec<u64>,
     metadata: Vec<RecordMetadata>,
-    on_source_partition: Vec<Option<bool>>,
+    dead_letters: Vec<Option<DeadLetter>>,
 }
 
 /// Consecutive lines of an input, each of which is a key.
@@ -129,7 +130,7 @@ impl Batch {
             partitions: Vec::new(),
             weights: Vec::new(),
             metadata: Vec::new(),
-            on_source_partition: Vec::new(),
+            dead_letters: Vec::new(),
         }
     }
 
@@ -242,28 +243,25 @@ impl Batch {
         self.partitions.clear();
         self.weights.clear();
         self.metadata.clear();
-        self.on_source_partition.clear();
+        self.dead_letters.clear();
     }
 
-    /// Marks the last record as a dead letter: it has one of the
-    /// [`SOURCE_PARTITION_HEADERS`](crate::SOURCE_PARTITION_HEADERS). `is_on_source_partition` says
-    /// whether that header names the record's own partition.
-    pub fn mark_dead_letter(&mut self, is_on_source_partition: bool) {
-        self.on_source_partition.resize(self.len.saturating_sub(1), None);
-        self.on_source_partition.push(Some(is_on_source_partition));
+    /// Marks the last record as a dead letter.
+    pub fn mark_dead_letter(&mut self, mark: DeadLetter) {
+        self.dead_letters.resize(self.len.saturating_sub(1), None);
+        self.dead_letters.push(Some(mark));
     }
 
-    /// Returns whether a [dead letter](Self::mark_dead_letter) is on its source partition, or `None`
-    /// if the row is no dead letter.
+    /// Returns the [mark](Self::mark_dead_letter) of a row, or `None` if it is no dead letter.
     #[inline]
-    pub(crate) fn dead_letter_mark(&self, row: usize) -> Option<bool> {
-        *self.on_source_partition.get(row)?
+    pub(crate) fn dead_letter_mark(&self, row: usize) -> Option<DeadLetter> {
+        *self.dead_letters.get(row)?
     }
 
     /// Returns whether a row is a [dead letter](Self::mark_dead_letter) on its source partition.
     #[inline]
     pub(crate) fn is_on_source_partition(&self, row: usize) -> bool {
-        self.dead_letter_mark(row) == Some(true)
+        self.dead_letter_mark(row) == Some(DeadLetter::OnSourcePartition)
     }
 
     /// Replaces the records with the next lines of an input, one key per line. Returns `false` at

@@ -13,6 +13,7 @@
 mod batch;
 mod batch_placements;
 mod coverage;
+mod dead_letter;
 mod doubtful_lines;
 mod event;
 mod filter;
@@ -35,6 +36,7 @@ mod validation;
 pub use batch::{Batch, LoggedKeyDoubt, Record, RecordMetadata};
 pub(crate) use batch_placements::BatchPlacements;
 pub use coverage::{Coverage, HiddenOffsets};
+pub use dead_letter::DeadLetter;
 pub(crate) use doubtful_lines::DoubtfulLines;
 pub(crate) use event::event_fields;
 pub use event::{JsonEventSource, KEY_SEPARATOR, for_each_json_field, join_key, push_event_field};

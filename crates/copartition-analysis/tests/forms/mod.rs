@@ -20,7 +20,7 @@ mod schema_prefixes;
 mod spellings;
 
 use copartition::{PartitionCount, Rule};
-use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
+use copartition_analysis::records::{Batch, DeadLetter, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::report::Report;
 use copartition_analysis::{
     Analysis, AnalysisResult, CompareOptions, Compared, Comparison, Error, Identified,
@@ -167,7 +167,7 @@ impl RecordSource for Topic {
             batch.key_buffer().extend(record.key);
             batch.push(true, Some(record.partition), 1, 1, record.metadata);
             if record.is_on_source_partition {
-                batch.mark_dead_letter(true);
+                batch.mark_dead_letter(DeadLetter::OnSourcePartition);
             }
         }
         Ok(!batch.is_empty())

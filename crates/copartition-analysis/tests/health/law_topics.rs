@@ -28,6 +28,8 @@ pub(crate) struct Record {
     pub(crate) is_tombstone: bool,
     /// The partition in a dead letter's header.
     pub(crate) source_partition: Option<u32>,
+    /// Whether the record has the headers of Kafka Connect's dead letters.
+    pub(crate) is_from_connect: bool,
 }
 
 /// A generated topic, and the partitioner that its owner expects.
@@ -74,13 +76,18 @@ impl Producer {
 }
 
 const fn new_record(key: Option<Vec<u8>>, partition: u32) -> Record {
-    Record { key, partition, is_tombstone: false, source_partition: None }
+    Record { key, partition, is_tombstone: false, source_partition: None, is_from_connect: false }
 }
 
 /// Returns the records as dead letters that keep their partitions.
 fn with_headers(records: &[Record]) -> Vec<Record> {
     let add_header = |record: Record| Record { source_partition: Some(record.partition), ..record };
     records.iter().cloned().map(add_header).collect()
+}
+
+/// Returns the records as dead letters of Kafka Connect.
+fn from_connect(records: &[Record]) -> Vec<Record> {
+    records.iter().cloned().map(|record| Record { is_from_connect: true, ..record }).collect()
 }
 
 fn first(records: &[Record], count: usize) -> Vec<Record> {
@@ -174,6 +181,7 @@ pub(crate) fn generate_kinds(rng: &mut Rng) -> TestResult<Vec<TopicKind>> {
             mix(&[&of_larger_source, &first(&with_headers(&by_crc32), 20)]),
         ),
         ("dead letters in two forms", with_headers(&mix(&[&digits, &long]))),
+        ("Connect's dead letters in two forms", from_connect(&mix(&[&digits, &long]))),
     ];
     let intended = [
         ("heartbeats", mix(&[&text, &on_every_partition(Some(b"heartbeat"), count)])),
@@ -213,6 +221,11 @@ pub(crate) fn generate_kinds(rng: &mut Rng) -> TestResult<Vec<TopicKind>> {
         (
             "dead letters, then a foreign producer",
             chain(&[&with_headers(&old_count), &first(&by_crc32, 60)]),
+        ),
+        ("Connect's dead letters with split keys", from_connect(&mix(&[&text, &by_crc32]))),
+        (
+            "two forms, and some of Connect's dead letters",
+            mix(&[&digits, &long, &first(&from_connect(&long), 20)]),
         ),
         ("two forms, and a replayed dead letter", chain(&[&replayed, &text, &json])),
         (

@@ -5,7 +5,7 @@
 //! a full test run. `SEEDS=17..18` repeats one case.
 
 use copartition::{PartitionCount, resolve};
-use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
+use copartition_analysis::records::{Batch, DeadLetter, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::{
     Analysis, AnalysisResult, Error, IdentifyOptions, MismatchLimit, ReadExtent, SampledSource,
     ScanOptions, ScanState, SplitKeysOptions, Status, Verified, VerifyOptions,
@@ -215,7 +215,11 @@ impl RecordSource for Dump<'_> {
             batch.key_buffer().extend(record.key.iter().flatten());
             batch.push(record.key.is_some(), Some(record.partition), 1, index as u64, metadata);
             if let Some(source_partition) = record.source_partition {
-                batch.mark_dead_letter(source_partition == record.partition);
+                batch.mark_dead_letter(DeadLetter::from_spring(
+                    source_partition == record.partition,
+                ));
+            } else if record.is_from_connect {
+                batch.mark_dead_letter(DeadLetter::FromConnect);
             }
         }
         Ok(!batch.is_empty())

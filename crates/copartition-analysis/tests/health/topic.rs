@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use copartition::PartitionCount;
-use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
+use copartition_analysis::records::{Batch, DeadLetter, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::{Error, ReadExtent, SampledSource};
 
 use crate::key_form::{Entity, KeyForm};
@@ -99,7 +99,7 @@ pub(crate) fn fill_batch(batch: &mut Batch, records: &[Record]) {
         batch.key_buffer().extend(record.key.iter().flatten());
         batch.push(record.key.is_some(), Some(record.partition), 1, record.offset as u64, metadata);
         if record.has_source_partition_header {
-            batch.mark_dead_letter(true);
+            batch.mark_dead_letter(DeadLetter::OnSourcePartition);
         }
     }
 }

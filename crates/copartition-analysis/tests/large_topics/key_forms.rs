@@ -170,7 +170,8 @@ fn forms_that_cannot_be_compared_are_named_until_there_is_more_memory() -> TestR
     for report in [report_text(&identified), report_text(&split_keys), report_text(&verified)] {
         assert!(report.contains("with schema id 8 and with schema id 7"), "{report}");
     }
-    assert!(report_text(&verified).contains("Run split-keys, which stores more keys"));
+    assert!(report_text(&verified).contains("Raise --key-memory"));
+    assert_ne!(Scale { key_memory: None, ..SMALL }.identify(&topic)?.status(), Status::Unknown);
     assert_eq!(Scale { key_memory: None, ..SMALL }.split_keys(&topic)?.status(), Status::Failed);
 
     let other_ids = change_form(SMALL, [AVRO_WITH_REGION, |id| AVRO(id + FIRST_ID)], DUPLICATE_IDS);
@@ -307,5 +308,67 @@ fn a_large_topic_does_not_pass_with_more_than_16_schema_ids() -> TestResult {
     assert_eq!(check_schemas(SMALL, 17, true)?, Status::Failed);
     assert_eq!(check_schemas(SMALL, 17, false)?, Status::Unknown);
     assert_ne!(check_schemas(SMALL, 40, true)?, Status::Passed);
+    Ok(())
+}
+
+/// More keys than `identify` and `verify` store if all have one form.
+const ABOVE_KEY_LIMIT: Scale = Scale { keys: 21_000, key_memory: None };
+
+#[test]
+fn the_checks_compare_the_same_keys_if_the_first_have_two_forms() -> TestResult {
+    let ids = || (FIRST_ID..).take(ABOVE_KEY_LIMIT.keys);
+    // These ids are so long that they cannot be equal by chance.
+    let ids = || ids().map(|id| id * 1_000_003);
+    let keys = ids().map(|id| if id % 2 == 0 { AVRO(id) } else { AVRO_WITH_REGION(id) });
+    let duplicates = ids().filter(|id| id % 2 == 0).take(100).map(AVRO_WITH_REGION);
+    let topic = write_keys(keys.chain(duplicates));
+
+    let split_keys = ABOVE_KEY_LIMIT.split_keys(&topic)?;
+    assert_ne!(split_keys.status(), Status::Passed);
+    let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
+    assert_eq!(identified.status(), split_keys.status());
+    let expected = &split_keys.totals.ids_in_two_forms;
+    assert_eq!(expected.first().map(|found| found.ids), Some(100));
+    assert_eq!(&identified.ids_in_two_forms, expected);
+    assert_eq!(&ABOVE_KEY_LIMIT.verify(&topic)?.ids_in_two_forms, expected);
+    Ok(())
+}
+
+#[test]
+fn keys_of_one_form_are_still_sampled() -> TestResult {
+    for form in [TEXT, LONG, INT, JSON, UUID, UUID_BYTES, AVRO] {
+        let topic = write_keys((FIRST_ID..).take(ABOVE_KEY_LIMIT.keys).map(form));
+        let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
+        assert!(identified.record_counts.sampled, "{}", form(FIRST_ID).escape_ascii());
+    }
+    Ok(())
+}
+
+#[test]
+fn each_doubt_about_many_schemas_names_a_step_that_ends_it() -> TestResult {
+    let with_schemas = |schema_of: &dyn Fn(u64) -> u64, key_count| {
+        write_keys((0..key_count).map(|index| avro(1 + schema_of(index) as u32, FIRST_ID + index)))
+    };
+    let names = |report: String, step: &str| assert!(report.contains(step), "{report}");
+
+    for schemas in [17, 70] {
+        let topic = with_schemas(&|index| index % schemas, 21_000);
+        names(report_text(&SMALL.verify(&topic)?), "Raise --key-memory");
+        assert_eq!(ABOVE_KEY_LIMIT.verify(&topic)?.status(), Status::Passed, "{schemas}");
+        let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
+        if schemas == 70 {
+            names(report_text(&identified), "or only the partitions, with verify");
+        } else {
+            assert_eq!(identified.status(), Status::Passed);
+        }
+    }
+
+    let mut topic = with_schemas(&|index| index.saturating_sub(20_100) % 20, 21_000);
+    let verified = ABOVE_KEY_LIMIT.verify(&topic)?;
+    assert_eq!(verified.status(), Status::Unknown);
+    names(report_text(&verified), "Run split-keys, which stores more keys, or check the newer");
+    assert_eq!(ABOVE_KEY_LIMIT.split_keys(&topic)?.status(), Status::Passed);
+    topic.records.drain(..20_000);
+    assert_eq!(ABOVE_KEY_LIMIT.verify(&topic)?.status(), Status::Passed);
     Ok(())
 }

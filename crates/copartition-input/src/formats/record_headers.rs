@@ -2,6 +2,7 @@
 //!
 //! A dead letter is a record that was copied to another topic after it failed. Spring for Apache
 //! Kafka stores its original partition in a header, and may write it to the same partition number.
+//! Kafka Connect stores its original topic.
 
 use std::ffi::CStr;
 use std::sync::LazyLock;
@@ -11,8 +12,7 @@ use copartition::key::KeyFormat;
 use memchr::memmem::Finder;
 use serde_json::Value;
 
-use copartition_analysis::SOURCE_PARTITION_HEADERS;
-use copartition_analysis::records::LabelSource;
+use copartition_analysis::records::{DeadLetter, LabelSource};
 
 /// The names of the headers that were read, for the warning if the wanted one is not among them.
 #[derive(Clone, Default)]
@@ -109,14 +109,13 @@ impl SeenHeaders {
     }
 }
 
-/// Returns whether a dead letter's headers say that it had this partition in its source topic too.
-/// Returns `None` for a record without such a header.
-pub(super) fn compare_source_partition(
+/// Returns what kind of dead letter a record on `partition` is, or `None` if its headers show none.
+pub(super) fn find_dead_letter_mark(
     json: &[u8],
     partition: u32,
     is_base64: bool,
-) -> Option<bool> {
-    if !may_have_source_partition(json, is_base64) {
+) -> Option<DeadLetter> {
+    if !may_have_dead_letter_header(json, is_base64) {
         return None;
     }
 
@@ -125,25 +124,29 @@ pub(super) fn compare_source_partition(
     let is_same = |value: Vec<u8>| {
         value == expected || value == String::from_utf8_lossy(&expected).as_bytes()
     };
-    let value = |name: &&CStr| {
+    let value = |name: &CStr| {
         SeenHeaders::default().find_last_in_json(json, name.to_str().ok()?, is_base64)
     };
-    SOURCE_PARTITION_HEADERS.iter().filter_map(value).map(is_same).max()
+    match DeadLetter::SOURCE_PARTITION_HEADERS.into_iter().filter_map(value).map(is_same).max() {
+        Some(is_on_source_partition) => Some(DeadLetter::from_spring(is_on_source_partition)),
+        None => value(DeadLetter::CONNECT_HEADER).map(|_| DeadLetter::FromConnect),
+    }
 }
 
-/// Returns whether `json` may contain the name of a header with the source partition, as text or,
-/// with `is_base64`, in base64. This search avoids parsing the headers of most records.
-fn may_have_source_partition(json: &[u8], is_base64: bool) -> bool {
-    static COMMON_SUFFIX: LazyLock<Finder<'_>> =
-        LazyLock::new(|| Finder::new("original-partition"));
-    static BASE64_NAMES: LazyLock<[Finder<'_>; SOURCE_PARTITION_HEADERS.len()]> =
-        LazyLock::new(|| {
-            SOURCE_PARTITION_HEADERS
-                .map(|name| Finder::new(&BASE64_STANDARD.encode(name.to_bytes())).into_owned())
-        });
+/// Returns whether `json` may contain the name of a dead letter's header, as text or, with
+/// `is_base64`, in base64. This search avoids parsing the headers of most records.
+fn may_have_dead_letter_header(json: &[u8], is_base64: bool) -> bool {
+    static TEXTS: LazyLock<[Finder<'_>; 2]> = LazyLock::new(|| {
+        [Finder::new("original-partition"), Finder::new(DeadLetter::CONNECT_HEADER.to_bytes())]
+    });
+    static BASE64_NAMES: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| {
+        let [dead_letter, retry] = DeadLetter::SOURCE_PARTITION_HEADERS;
+        [dead_letter, retry, DeadLetter::CONNECT_HEADER]
+            .map(|name| Finder::new(&BASE64_STANDARD.encode(name.to_bytes())).into_owned())
+    });
 
-    COMMON_SUFFIX.find(json).is_some()
-        || (is_base64 && BASE64_NAMES.iter().any(|name| name.find(json).is_some()))
+    let is_found = |name: &Finder<'_>| name.find(json).is_some();
+    TEXTS.iter().any(is_found) || (is_base64 && BASE64_NAMES.iter().any(is_found))
 }
 
 /// Converts a header's name or value from JSON to bytes. A null value becomes the text `null`.

@@ -9,10 +9,9 @@ use std::ops::{ControlFlow, Range};
 use std::time::{Duration, Instant};
 
 use copartition::PartitionCount;
-use copartition_analysis::SOURCE_PARTITION_HEADERS;
 use copartition_analysis::records::{
-    Batch, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordFilter, RecordMetadata,
-    RecordSource, SourceInfo,
+    Batch, DeadLetter, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordFilter,
+    RecordMetadata, RecordSource, SourceInfo,
 };
 use copartition_analysis::{Error, TopicSettings};
 use copartition_login::Properties;
@@ -513,9 +512,12 @@ pub(super) fn push_message(message: &Message<'_>, label: Option<u32>, batch: &mu
     // A dead letter (a failed record that was copied to another topic) has a header with the
     // partition of the original record. If it kept that partition, its own key did not decide where
     // it went.
-    let source_partition = SOURCE_PARTITION_HEADERS.iter().find_map(|name| message.header(name));
-    if let Some(source_partition) = source_partition {
-        batch.mark_dead_letter(source_partition == message.partition.to_be_bytes());
+    let mut spring_headers = DeadLetter::SOURCE_PARTITION_HEADERS.iter();
+    if let Some(source_partition) = spring_headers.find_map(|name| message.header(name)) {
+        let is_on_source_partition = source_partition == message.partition.to_be_bytes();
+        batch.mark_dead_letter(DeadLetter::from_spring(is_on_source_partition));
+    } else if message.header(DeadLetter::CONNECT_HEADER).is_some() {
+        batch.mark_dead_letter(DeadLetter::FromConnect);
     }
 }
 

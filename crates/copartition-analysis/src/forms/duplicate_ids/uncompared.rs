@@ -3,6 +3,7 @@
 use super::by_form::has_unchecked_schemas;
 use super::{DuplicateIds, find_duplicate_ids};
 use crate::forms::key_set::KeySet;
+use crate::observed::ObservedTopic;
 
 /// The key forms that could not be compared.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +28,19 @@ impl UncomparedForms {
             return None;
         }
         Some(Self::Pair(find_fault(find_duplicate_ids(topics))?.describe_forms()))
+    }
+
+    /// Returns what to do if some forms of `topic` could not be compared.
+    pub(crate) fn hint(topic: &ObservedTopic) -> &'static str {
+        if topic.has_reached_key_limit() {
+            "Run split-keys, which stores more keys, or check the newer records alone, with --since"
+        } else if topic.census().is_some() {
+            "Raise --key-memory"
+        } else {
+            // All keys are stored, so the forms themselves are too many.
+            "Check a period with fewer schemas, with --since and --until, or only the partitions, \
+             with verify"
+        }
     }
 
     /// Says what could not be compared.
