@@ -37,7 +37,8 @@ pub(crate) use self::fault_period::FaultPeriod;
 pub(crate) use self::history_argument::format_history_argument;
 pub(crate) use self::new_topic::PartitionReduction;
 pub(crate) use self::procedure::{
-    CONSUMER_SETTING_NOTE, NEEDS_NEW_TOPIC, TopicMigration, in_place_steps,
+    CONSUMER_SETTING_NOTE, JOINED_TOPICS_NOTE, NEEDS_NEW_TOPIC, TopicMigration, growth_steps,
+    in_place_steps,
 };
 pub(crate) use self::producer_changes::stale_count_hint;
 use self::repair::Repair;

@@ -25,6 +25,11 @@ use crate::report::{
 /// records together with new ones.
 pub(crate) const NEEDS_NEW_TOPIC: &str = "joined, replayed or read by Kafka Streams";
 
+/// Follows all advice to use another key. A join matches only equal keys, so a change in one topic
+/// leaves its records without their partners.
+pub(crate) const JOINED_TOPICS_NOTE: &str =
+    "If the key changes, joined topics need the same change";
+
 /// Follows a consumer setting in Java's spelling, which kafkajs, for example, ignores without an
 /// error.
 pub(crate) const CONSUMER_SETTING_NOTE: &str =
@@ -259,9 +264,25 @@ impl TopicMigration {
 /// Returns the steps that apply `changes` to the producers without a migration. The old records
 /// stay on their partitions.
 pub(crate) fn in_place_steps(changes: &[Instruction]) -> Vec<Instruction> {
+    while_stopped(changes, "Start the consumers and then the producers.")
+}
+
+/// Returns the steps of [`in_place_steps`] for `changes` that add partitions.
+///
+/// A user who needs no order may leave the clients running. A running consumer of kafka-go or
+/// @platformatic/kafka then ignores the new partitions, without an error.
+pub(crate) fn growth_steps(changes: &[Instruction]) -> Vec<Instruction> {
+    while_stopped(
+        changes,
+        "Start the consumers, and restart any that kept running, because some clients do not find \
+         new partitions otherwise. Then start the producers.",
+    )
+}
+
+fn while_stopped(changes: &[Instruction], start: &str) -> Vec<Instruction> {
     let mut steps = vec![stop_producers(), drain_consumers()];
     steps.extend_from_slice(changes);
-    steps.push(Instruction::new("Start the consumers and then the producers."));
+    steps.push(Instruction::new(start));
     steps
 }
 

@@ -7,6 +7,7 @@ import shlex
 import subprocess
 import time
 import uuid
+from contextlib import ExitStack
 from datetime import UTC, datetime
 
 import pytest
@@ -14,7 +15,7 @@ import staged
 from kafka import KafkaConsumer, OffsetAndMetadata, TopicPartition
 from kafka_broker import TARGET
 from pasted_producers import drop_in
-from shop import JAVA, LIBRDKAFKA, Shop
+from shop import JAVA, LIBRDKAFKA, SECONDS, Shop
 from waiting import wait_until
 
 CONSUMER = TARGET.parent / "tests/interop/clients/node/consume_as_group.mjs"
@@ -23,10 +24,13 @@ OLD_COUNT, NEW_COUNT = 6, 12
 KEYS = [f"new-{number}" for number in range(600)]
 
 
+def in_place_steps():
+    return staged.answer("plan", "-n", OLD_COUNT, "--to", NEW_COUNT)["checklists"][-1]["steps"]
+
+
 def documented_setting(package):
     """Follows the printed step to the manual, and returns the client's spelling of its setting."""
-    checklists = staged.answer("plan", "-n", OLD_COUNT, "--to", NEW_COUNT)["checklists"]
-    [step] = [step for step in checklists[-1]["steps"] if "auto.offset.reset=earliest" in step]
+    [step] = [step for step in in_place_steps() if "auto.offset.reset=earliest" in step]
     [page] = re.findall(r"docs/\S+\.md", step)
     text = (TARGET.parent / page).read_text()
     [setting] = re.findall(rf"^\| {package} \| `(.+?)`", text, re.MULTILINE)
@@ -47,14 +51,16 @@ def grow_topic_with_stopped_group(shop):
     return topic
 
 
-def consume(client, shop, topic, setting):
-    """Returns the keys that the group reads with a setting."""
+def start_consumer(client, shop, topic, setting, stdout):
     program = drop_in(client)
     arguments = [client, shop.servers, topic, str(NEW_COUNT), setting]
     command = [program["command"][0], CONSUMER, *arguments]
-    with subprocess.Popen(
-        command, cwd=program["folder"], stdout=subprocess.PIPE, text=True
-    ) as node:
+    return subprocess.Popen(command, cwd=program["folder"], stdout=stdout, text=True)
+
+
+def consume(client, shop, topic, setting):
+    """Returns the keys that the group reads with a setting."""
+    with start_consumer(client, shop, topic, setting, subprocess.PIPE) as node:
 
         def has_finished():
             # A consumer that starts at a partition's end sees only the markers that come later.
@@ -81,6 +87,37 @@ def test_only_the_clients_own_setting_reads_the_new_partitions(broker, client):
         javas_setting += ", mode: 'committed'"
     received = consume(client, shop, grow_topic_with_stopped_group(shop), javas_setting)
     assert set(received) == {key for at, key in enumerate(KEYS) if at % NEW_COUNT < OLD_COUNT}
+
+
+def test_a_consumer_that_kept_running_reads_everything_after_the_last_steps(broker, tmp_path):
+    """Skips the first two steps, as the manual allows. This client misses new partitions."""
+    shop, topic = Shop(broker.bootstrap_servers), f"running-{uuid.uuid4().hex}"
+    shop.create(topic, partitions=OLD_COUNT)
+    shop.send(topic, ["old"])
+    setting, log = documented_setting(PACKAGES["platformatic"]), tmp_path / "keys"
+
+    def wait_for(keys):
+        wait_until(lambda: set(keys) <= set(log.read_text().split()), "the consumer has the keys")
+
+    with log.open("a") as output, ExitStack() as stack:
+
+        def start():
+            node = stack.enter_context(start_consumer("platformatic", shop, topic, setting, output))
+            stack.callback(node.kill)
+            return node
+
+        node = start()
+        wait_for(["old"])
+        for step in in_place_steps()[3:]:
+            if step.startswith("Add the partitions."):
+                shop.grow(topic, NEW_COUNT)
+                shop.send(topic, KEYS, more=lambda at: {"partition": at % NEW_COUNT})
+                wait_for([key for at, key in enumerate(KEYS) if at % NEW_COUNT < OLD_COUNT])
+            elif "restart any that kept running" in step:
+                node.terminate()
+                assert node.wait(SECONDS) == 0
+                node = start()
+        wait_for(KEYS)
 
 
 def printed_check(shop, topic, *options):

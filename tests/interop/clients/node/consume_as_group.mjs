@@ -1,7 +1,7 @@
 // Reads a topic with kafkajs or @platformatic/kafka, in a consumer group of the topic's name:
 // consume_as_group.mjs CLIENT BOOTSTRAP TOPIC PARTITIONS OPTIONS. OPTIONS is JavaScript, as in the
-// manual. It prints each record's key, until each partition has delivered a record without a key.
-// The client is loaded from the current directory. See test_add_partitions.py.
+// manual. It prints each record's key, until each partition has delivered a record without a key,
+// or until SIGTERM. The client is loaded from the current directory. See test_add_partitions.py.
 
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
@@ -13,6 +13,7 @@ const require = createRequire(`${process.cwd()}/`)
 
 const finishedPartitions = new Set()
 const { promise: finished, resolve: finish } = Promise.withResolvers()
+process.once('SIGTERM', finish)
 
 function receive(partition, key) {
   if (key?.length) {

@@ -10,6 +10,7 @@ use super::redaction::is_placeholder;
 use super::result::{KeyChoice, KeyVerdict, PossibleKey};
 use super::value_shapes::MadeFrom;
 use super::verdict::format_share;
+use crate::advice::JOINED_TOPICS_NOTE;
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::report::{Report, Severity, TableColumn, TableRow, format_percent, shell_quote_option};
 use crate::status::Status;
@@ -217,7 +218,7 @@ impl KeyChoice {
         } else if best.has_repeating_values() && best.has_hot_value(self.partitions.into()) {
             let hint = "send the busiest value to its own topic. Or add a second field to the key \
                 (--key ONE,OTHER), if order matters only among records that share both values";
-            report.add_facts([("fix", hint.into())]);
+            report.add_facts([("fix", format!("{hint}. {JOINED_TOPICS_NOTE}"))]);
         }
     }
 

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::partitioning::Partitioning;
 use crate::advice::{
     CONSUMER_SETTING_NOTE, MIGRATION_NOTE, NEEDS_NEW_TOPIC, PartitionReduction, TopicMigration,
-    choose_unknown_partitioner, in_place_steps, key_field,
+    choose_unknown_partitioner, growth_steps, in_place_steps, key_field,
 };
 use crate::clients::OTHER_TOPICS_WARNING;
 use crate::report::{InputContext, Instruction, KeyOrigin, SuggestedCommand, shell_quote};
@@ -149,7 +149,8 @@ impl Change {
     fn in_place_steps(&self, origin: KeyOrigin) -> Vec<Instruction> {
         let Self { from, to, .. } = *self;
         let mut changes = Vec::new();
-        if from.partition_count != to.partition_count {
+        let adds_partitions = from.partition_count != to.partition_count;
+        if adds_partitions {
             changes.push(Instruction::new(format!(
                 "Set auto.offset.reset=earliest in the consumers, or they miss the first records \
                  of the new partitions. {CONSUMER_SETTING_NOTE}"
@@ -170,7 +171,11 @@ impl Change {
         }
 
         let mut steps = Vec::from_iter(key_field::condition_step(origin));
-        steps.extend(in_place_steps(&changes));
+        steps.extend(if adds_partitions {
+            growth_steps(&changes)
+        } else {
+            in_place_steps(&changes)
+        });
         steps.push(self.check_step(origin));
         steps
     }

@@ -39,6 +39,9 @@ const EXPLAINERS: &[Explainer] = &[
     explain_added_partitions,
 ];
 
+/// Follows the advice to hash other bytes, which separates records that a join needs together.
+const MOVES_KEYS: &str = "that moves keys, so joined topics need the same change";
+
 /// The ratio between two loads from which their difference is worth explaining. Raising it names
 /// fewer factors for a full partition, and needs a larger step to report added partitions.
 const MIN_NOTABLE_RATIO: f64 = 1.1;
@@ -98,7 +101,7 @@ fn explain_unhashed_key(spread: &Spread) -> Option<Vec<Fact>> {
         && let Some(setting) = partitioner.input_setting()
     {
         let cause = format!("{name} hashes {}, not the record's key", input.description());
-        let hint = format!("hash something with many values ({setting}); that moves keys");
+        let hint = format!("hash something with many values ({setting}); {MOVES_KEYS}");
         return Some(blame_partitioner(spread, cause, hint));
     }
 
@@ -312,8 +315,8 @@ fn explain_hashed_key_part(spread: &Spread) -> Option<Vec<Fact>> {
             "with {name}, all keys with the same hashed part share a partition, so one busy value \
              or too few values make the load uneven"
         );
-        let hint = "hash a part of the key that has more values; that moves keys";
-        blame_partitioner(spread, cause, hint.into())
+        let hint = format!("hash a part of the key that has more values; {MOVES_KEYS}");
+        blame_partitioner(spread, cause, hint)
     })
 }
 
