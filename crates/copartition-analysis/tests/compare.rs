@@ -8,8 +8,8 @@ use copartition::key::{json_string, long, schema_id_prefix, uuid};
 use copartition::{PartitionCount, Partitioner, Placement, Rule};
 use copartition_analysis::records::{Batch, RecordMetadata, RecordSource, SourceInfo};
 use copartition_analysis::{
-    AnalysisResult, Checked, CoPartitioned, Compared, Comparison, Identified, KeyDisplay,
-    ObservedTopic, TopicToCompare,
+    AnalysisResult, Checked, CoPartitioned, CompareOptions, Compared, Comparison, Identified,
+    KeyDisplay, ObservedTopic, TopicToCompare,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 
@@ -104,7 +104,7 @@ fn topics_with_all_shared_keys_on_the_same_partitions_are_copartitioned() -> Tes
         "records without a key, which joins miss: 0 in one, 0 in other",
         "tombstones",
         "order",
-        "keys that are in only one topic: 20 in one, 20 in other",
+        "keys that are in only one topic: 20 in one (33.3% of its records), 20 in other (33.3% of",
     ] {
         assert!(not_checked.contains(expected), "{expected}: {not_checked}");
     }
@@ -592,5 +592,49 @@ fn one_id_in_another_form_fails_unless_it_can_match_by_chance() -> TestResult {
         let other = build_topic("murmur2", 12, (100..300).map(write).chain([quoted]))?;
         assert_eq!(compare_pair(&one, &other).copartitioned, expected);
     }
+    Ok(())
+}
+
+#[test]
+fn keys_of_only_one_topic_are_weighed_by_their_records_even_beyond_the_memory_limit() -> TestResult
+{
+    let rule = Rule::named("murmur2").ok_or("no such rule")?;
+    let count = PartitionCount::try_from(12)?;
+    let describe_unshared = |key_memory| -> TestResult<String> {
+        let options = CompareOptions { key_memory, ..Default::default() };
+        let mut topics = ["one", "other"].map(|name| options.new_topic(name.into(), count));
+        // The hot key has 30% of the records in both topics, but with 8 salts in the first.
+        for number in 0..20_000 {
+            let keys = if number % 10 < 3 {
+                [format!("hot#{}", number / 10 % 8), "hot".into()]
+            } else {
+                [(); 2].map(|()| format!("user-{number}"))
+            };
+            for (topic, key) in topics.iter_mut().zip(keys.map(String::into_bytes)) {
+                let partition = rule.partition(&key, count);
+                topic.observed.add_key(Some(&key), partition, 1, RecordMetadata::default());
+            }
+        }
+        let compared = options.run(&topics)?;
+        assert_eq!(compared.passed, Some(true));
+        let mut lines = compared.comparisons.into_iter().flat_map(|it| it.not_checked);
+        Ok(lines.find(|line| line.contains("only one topic")).unwrap_or_default())
+    };
+
+    assert_eq!(
+        describe_unshared(None)?,
+        "keys that are in only one topic: 8 in one (30.0% of its records), 1 in other (30.0% of its \
+         records)"
+    );
+
+    let estimate = describe_unshared(Some(1 << 20))?;
+    assert_eq!(estimate.matches("an estimated").count(), 2, "{estimate}");
+    let [8, 27..=32, _, 1, 27..=32, _] = extract_integers(&estimate)[..] else {
+        return Err(estimate.into());
+    };
+
+    // If even the keys' digests are sampled, the hot key may be missing from them.
+    let without_share = describe_unshared(Some(64 << 10))?;
+    assert!(!without_share.contains('%'), "{without_share}");
     Ok(())
 }

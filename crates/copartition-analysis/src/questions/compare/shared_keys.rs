@@ -114,3 +114,23 @@ fn find_partitions(topic: &ObservedTopic, key: &[u8]) -> Vec<u32> {
     }
     partitions.into_iter().collect()
 }
+
+/// Returns the fraction of all records of `topic` whose non-empty key is not in `other`. It is an
+/// estimate if `topic` has kept only a sample of its keys.
+///
+/// This counts weighted records and not the sampled keys, which may lack the one busy key.
+pub(super) fn unshared_record_fraction(topic: &ObservedTopic, other: &ObservedTopic) -> f64 {
+    let other_sample = other.tracked_sample();
+    let (mut compared, mut unshared) = (0.0, 0.0);
+    for (key, occurrence) in topic.representatives() {
+        if other_sample.is_complete() || other_sample.contains(digest(key)) {
+            compared += occurrence.records as f64;
+            if other.locate(key).is_none() {
+                unshared += occurrence.records as f64;
+            }
+        }
+    }
+
+    let keyed_fraction = topic.keyed_record_count() as f64 / topic.record_count().max(1) as f64;
+    unshared / f64::max(compared, 1.0) * keyed_fraction
+}

@@ -11,13 +11,13 @@ use copartition::Rule;
 
 use super::compared_side::ComparedSide;
 use super::same_values::{FormComparison, SameValues};
-use super::shared_keys::{SharedKeyCounts, find_different_keys};
+use super::shared_keys::{SharedKeyCounts, find_different_keys, unshared_record_fraction};
 use super::{Checked, CoPartitioned, Comparison, ComparisonCheck, DifferentKey};
 use crate::health::{CheckCommand, FindingKind};
 use crate::inference::{Inference, MAX_P_VALUE, Verdict};
 use crate::key::{KeyDisplay, ShownKey};
 use crate::observed::{KeyEstimate, ObservedTopic};
-use crate::report::truncate_for_display;
+use crate::report::{format_percent, truncate_for_display};
 use crate::status::Status;
 
 /// Two topics and the result of comparing their keys. Each array has one element per topic, in the
@@ -371,10 +371,11 @@ impl<'a> TopicPair<'a> {
             ));
         }
         if unshared_keys != [0, 0] {
+            let [one_side, other_side] = self.sides;
             not_checked.push(format!(
-                "keys that are in only one topic: {} in {one}, {} in {other}",
-                self.to_estimate(unshared_keys[0]),
-                self.to_estimate(unshared_keys[1])
+                "keys that are in only one topic: {}, {}",
+                self.describe_unshared_keys(unshared_keys[0], one_side, other_side),
+                self.describe_unshared_keys(unshared_keys[1], other_side, one_side)
             ));
         }
         if self.is_sampled || self.comparison.completeness.has_unchecked_keys {
@@ -382,6 +383,30 @@ impl<'a> TopicPair<'a> {
                 .push("keys outside the sample, which has the same keys of both".to_string());
         }
         not_checked
+    }
+
+    /// Describes the `count` keys of `side` that `other` lacks, such as `8 in orders (30.0% of its
+    /// records)`. The share is left out if keys were dropped, because one of them may be a hot key.
+    fn describe_unshared_keys(
+        &self,
+        count: usize,
+        side: &ComparedSide<'_>,
+        other: &ComparedSide<'_>,
+    ) -> String {
+        let keys = format!("{} in {}", self.to_estimate(count), side.name());
+        if count == 0 || side.has_dropped_keys() || other.has_dropped_keys() {
+            return keys;
+        }
+
+        let fraction = unshared_record_fraction(side.observed(), other.observed());
+        let share = format_percent(fraction);
+        if self.is_sampled {
+            format!("{keys} ({share} of its sampled records)")
+        } else if side.observed().is_sampled() {
+            format!("{keys} (an estimated {share} of its records)")
+        } else {
+            format!("{keys} ({share} of its records)")
+        }
     }
 
     /// Returns the most common rule of each topic, if both have a known rule and no single rule
