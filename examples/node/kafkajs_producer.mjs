@@ -16,9 +16,13 @@ const partitions = topics[0].partitions.length
 await admin.disconnect()
 
 await producer.connect()
+const sentKeys = new Set()
 for (const key of ['user-1', 'user-2', 'user-3', 'user-4', 'user-5', 'user-6', null, '']) {
   const [report] = await producer.send({ topic, messages: [{ key, value: 'paid' }] })
   assert.equal(report.partition, partition(key, partitions, 'librdkafka') ?? report.partition)
+  sentKeys.add(key === null ? null : Buffer.from(key).toString('hex'))
   console.log(`${key === '' ? 'empty key' : (key ?? 'no key')} -> partition ${report.partition}`)
 }
 await producer.disconnect()
+assert.equal(sentKeys.size, 8)
+assert.ok(sentKeys.has('757365722d33')) // the bytes of user-3

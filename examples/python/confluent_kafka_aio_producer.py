@@ -15,7 +15,7 @@ NAMES = {None: "no key", "": "empty key"}
 async def main(bootstrap: str, topic: str) -> None:
     conf = {"bootstrap.servers": bootstrap}
     producer = copartition.confluent.AIOProducer(conf, partitioner="java")
-    deliveries = [await producer.produce(topic, "hello", key) for key in KEYS]
+    deliveries = [await producer.produce(topic, key=key, value="hello") for key in KEYS]
     await producer.flush()
     for key, delivery in zip(KEYS, deliveries, strict=True):
         print(f"{NAMES.get(key, key)} -> partition {(await delivery).partition()}")

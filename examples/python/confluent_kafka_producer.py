@@ -11,6 +11,7 @@ import copartition
 
 bootstrap, topic = sys.argv[1:3]
 failed = []
+delivered_keys: set[bytes | None] = set()
 
 
 def delivered(error: KafkaError | None, message: Message) -> None:
@@ -18,6 +19,7 @@ def delivered(error: KafkaError | None, message: Message) -> None:
     name = "no key" if key is None else key.decode() or "empty key"
     if error is None:
         print(f"{name} -> partition {message.partition()}")
+        delivered_keys.add(message.key())
         expected = copartition.partition(message.key(), partitions, "java")
         if expected not in (None, message.partition()):
             failed.append(f"{message.key()!r} is on {message.partition()}, not on {expected}")
@@ -33,4 +35,6 @@ for number in range(1, 7):
 producer.produce(topic, value="hello", on_delivery=delivered)
 producer.produce(topic, value="hello", key="", on_delivery=delivered)
 producer.flush(30)
+if len(delivered_keys) != 8 or b"user-3" not in delivered_keys:
+    failed.append(f"expected 8 different keys, including user-3, got {delivered_keys}")
 sys.exit("\n".join(failed) or int(len(producer) > 0))

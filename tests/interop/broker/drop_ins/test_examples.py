@@ -6,6 +6,7 @@ import os
 import re
 import subprocess
 from collections import Counter
+from pathlib import Path
 
 import confluent_kafka
 import pytest
@@ -40,6 +41,35 @@ def test_the_example_for_aio_producer_sends_each_record_once(new_topic):
     check(newest | {"example": [python, example.replace("_producer.", "_aio_producer.")]}, topic)
     keys = [it["key"] for it in read_by_java(topic.bootstrap_servers, [topic.name])[topic.name]]
     assert Counter(keys) == Counter([None, "", *(key.encode().hex() for key in LIES)])
+
+
+@pytest.mark.parametrize(
+    ("client", "keys", "wrong_keys"),
+    [
+        ("confluent-kafka", 'f"user-{number}"', '"user-3"'),
+        ("confluent-kafka", 'f"user-{number}"', 'f"USER-{number}"'),
+        ("kafkajs", "'user-1', 'user-2'", "'user-3', 'user-3'"),
+        ("kafkajs", "'user-3'", "'USER-3'"),
+    ],
+)
+def test_the_check_of_an_example_fails_for_other_keys(new_topic, client, keys, wrong_keys):
+    program = next(it for it in DROP_INS if it["name"].startswith(f"{client}@"))
+    interpreter, example = program["example"]
+    source = Path(program["folder"], example).read_text()
+    assert source.count(keys) == 1
+    options = ["--input-type=module"] if client == "kafkajs" else []
+    topic = new_topic(6)
+    done = subprocess.run(
+        [interpreter, *options, "-", topic.bootstrap_servers, topic.name],
+        input=source.replace(keys, wrong_keys),
+        cwd=program["folder"],
+        env=os.environ | program["environment"],
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=SECONDS,
+    )
+    assert (done.returncode, done.stdout.count("-> partition")) == (1, 8), done.stderr
 
 
 def check(program, topic):

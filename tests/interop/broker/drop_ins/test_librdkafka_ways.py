@@ -34,18 +34,22 @@ def program(request, tmp_path_factory):
 
 @pytest.fixture(params=["installed", "newest"])
 def send(request, program, new_topic):
-    """Returns the partition of each key, and how many the program's own check found misplaced."""
+    """Returns the partition of each key, and how many the program's own check found misplaced.
+
+    That check must accept `KEYS`, and no other keys.
+    """
     [newest] = Path(confluent_kafka.__file__).parent.with_suffix(".libs").glob("librdkafka-*")
     preload = {"LD_PRELOAD": str(newest)} if request.param == "newest" else {}
 
     def run(way, partitioner, keys=KEYS):
         topic = new_topic(N)
-        version, misplaced = subprocess.check_output(
+        version, misplaced, are_keys_right = subprocess.check_output(
             [program, topic.bootstrap_servers, topic.name, str(N), way, partitioner],
             input=b"".join(key + b"\n" for key in keys),
             env=os.environ | preload,
         ).split()
         assert not preload or version.decode() == confluent_kafka.libversion()[0]
+        assert int(are_keys_right) == (keys == KEYS)
         return [record.partition for record in topic.read()], int(misplaced)
 
     return run
@@ -75,6 +79,19 @@ def test_the_example_of_the_readme_matches_kafka_python(new_topic, by_kafka_pyth
 def test_the_check_of_the_manual_finds_a_forgotten_topic_configuration(send, by_kafka_python):
     partitions, misplaced = send("forgotten", "java")
     assert misplaced == sum(map(int.__ne__, partitions, by_kafka_python, strict=True)) > 40
+
+
+def test_the_check_of_the_manual_rejects_other_keys_on_their_right_partitions(send):
+    for keys in ([b"order-7"] * len(KEYS), [key.upper() for key in KEYS]):
+        _, misplaced = send("name", "java", keys)
+        assert misplaced == 0
+
+
+@pytest.mark.parametrize("program", ["ways.c"], indirect=True)
+def test_a_mock_topic_can_have_the_partition_count_of_production(program):
+    command = [program, "mock", "orders", str(N), "name", "java"]
+    printed = subprocess.check_output(command, input=b"".join(key + b"\n" for key in KEYS))
+    assert printed.split()[1:] == [b"0", b"1"]
 
 
 def test_null_keys_reach_a_partitioner_that_hashes_them(send, by_kafka_python):

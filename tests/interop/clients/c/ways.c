@@ -2,17 +2,31 @@
  * ways BOOTSTRAP TOPIC PARTITIONS WAY PARTITIONER < keys: sends in one of librdkafka's ways.
  *
  * The line "null" is a null key, and the partitioner "setting" stands for partitioner=murmur2_random.
- * The program prints librdkafka's version, and how many records the check of the manual finds misplaced.
+ * The BOOTSTRAP "mock" stands for librdkafka's mock cluster. The program prints librdkafka's version,
+ * how many records the check of the manual finds misplaced, and whether that check accepts the keys.
  */
 
 #include <assert.h>
 #include <copartition_rdkafka.h>
+#include <librdkafka/rdkafka_mock.h>
 #include <stdlib.h>
 #include <string.h>
 
 static int32_t partitions;
 static int misplaced;
 static char why[512];
+
+static struct { char bytes[200]; size_t len; } keys[100];
+static int key_count;
+
+static bool has_key(const void *key, size_t len) {
+    for (int i = 0; i < key_count; i++) {
+        if (keys[i].len == len && memcmp(keys[i].bytes, key, len) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static void on_delivery(rd_kafka_t *producer, const rd_kafka_message_t *report, void *opaque) {
     (void)producer;
@@ -23,6 +37,11 @@ static void on_delivery(rd_kafka_t *producer, const rd_kafka_message_t *report, 
                                       partitions, &expected);
     if (status != COP_STATUS_OK || (expected != COP_UNASSIGNED && expected != report->partition)) {
         misplaced++;
+    }
+    if (report->key && !has_key(report->key, report->key_len)) {
+        assert(key_count < 100 && report->key_len <= sizeof keys[0].bytes);
+        memcpy(keys[key_count].bytes, report->key, report->key_len);
+        keys[key_count++].len = report->key_len;
     }
 }
 
@@ -53,7 +72,12 @@ int main(int argc, char **argv) {
     const char *name = argv[2], *way = argv[4], *partitioner = argv[5];
     partitions = atoi(argv[3]);
     rd_kafka_conf_t *conf = rd_kafka_conf_new();
-    assert(!rd_kafka_conf_set(conf, "bootstrap.servers", argv[1], NULL, 0));
+    bool is_mock = strcmp(argv[1], "mock") == 0;
+    if (is_mock) {
+        assert(!rd_kafka_conf_set(conf, "test.mock.num.brokers", "1", NULL, 0));
+    } else {
+        assert(!rd_kafka_conf_set(conf, "bootstrap.servers", argv[1], NULL, 0));
+    }
     assert(!rd_kafka_conf_set(conf, "message.timeout.ms", "54321", NULL, 0));
     if (strcmp(partitioner, "setting") == 0) {
         assert(!rd_kafka_conf_set(conf, "partitioner", "murmur2_random", NULL, 0));
@@ -65,6 +89,9 @@ int main(int argc, char **argv) {
     assert(!rd_kafka_conf_get(conf, "message.timeout.ms", why, &size) && strcmp(why, "54321") == 0);
     rd_kafka_conf_set_dr_msg_cb(conf, on_delivery);
     rd_kafka_t *producer = rd_kafka_new(RD_KAFKA_PRODUCER, conf, why, sizeof why);
+    if (is_mock) {
+        rd_kafka_mock_topic_create(rd_kafka_handle_mock_cluster(producer), name, partitions, 1);
+    }
     rd_kafka_topic_t *topic = strcmp(way, "name") ? open_topic(producer, name, way, partitioner) : NULL;
     char line[200], value[20];
     for (int number = 0; fgets(line, sizeof line, stdin); number++) {
@@ -79,7 +106,8 @@ int main(int argc, char **argv) {
         }
     }
     assert(!rd_kafka_flush(producer, 60000));
-    printf("%s %d\n", rd_kafka_version_str(), misplaced);
+    bool are_keys_right = key_count == 60 && has_key("order-7", 7);
+    printf("%s %d %d\n", rd_kafka_version_str(), misplaced, are_keys_right);
     if (topic) {
         rd_kafka_topic_destroy(topic);
     }

@@ -1,18 +1,23 @@
-// The program ways.c, with librdkafka's C++ classes.
+// The program ways.c, with librdkafka's C++ classes and without the mock cluster.
 
 #include <cassert>
 #include <copartition_rdkafka.hpp>
 #include <iostream>
 #include <memory>
+#include <set>
 
 struct Check : RdKafka::DeliveryReportCb {
     int partitions = 0, misplaced = 0;
+    std::set<std::string> keys;
 
     void dr_cb(RdKafka::Message &report) override {
         assert(!report.err());
         const copartition::partitioner java("java");
         if (report.key() && java.partition(*report.key(), partitions) != report.partition()) {
             misplaced++;
+        }
+        if (report.key()) {
+            keys.insert(*report.key());
         }
     }
 };
@@ -55,7 +60,8 @@ int main(int argc, char **argv) try {
         }
     }
     assert(!producer->flush(60000));
-    std::cout << RdKafka::version_str() << ' ' << check.misplaced << '\n';
+    const bool are_keys_right = check.keys.size() == 60 && check.keys.contains("order-7");
+    std::cout << RdKafka::version_str() << ' ' << check.misplaced << ' ' << are_keys_right << '\n';
 } catch (const copartition::error &error) {
     std::cerr << error.what();
     return 2;
