@@ -6,6 +6,7 @@ from contextlib import closing
 from confluent_kafka import (
     OFFSET_BEGINNING,
     Consumer,
+    ConsumerGroupState,
     KafkaError,
     KafkaException,
     Message,
@@ -25,14 +26,20 @@ def count_partitions(client: AdminClient | Consumer, topic: str) -> int:
 
 
 def find_owner(admin: AdminClient, group: str, topic: str, key: str | bytes) -> str | None:
-    """Returns the client.id of the key's consumer, or None if its partition has no consumer."""
-    count = count_partitions(admin, topic)
-    wanted = (topic, copartition.partition(key, count, "java"))
-    for member in admin.describe_consumer_groups([group])[group].result().members:
+    """Returns the client.id of the key's consumer, or None if the group is empty."""
+    partition = copartition.partition(key, count_partitions(admin, topic), "java")
+    description = admin.describe_consumer_groups([group])[group].result()
+    if description.state == ConsumerGroupState.EMPTY:
+        return None
+    if description.state == ConsumerGroupState.DEAD:
+        raise ValueError(f"the group {group!r} does not exist, or uses group.protocol=streams")
+    if description.state != ConsumerGroupState.STABLE:
+        raise LookupError(f"the group {group!r} is rebalancing: try again")
+    for member in description.members:
         assigned = member.assignment.topic_partitions
-        if any((entry.topic, entry.partition) == wanted for entry in assigned):
+        if any((entry.topic, entry.partition) == (topic, partition) for entry in assigned):
             return str(member.client_id)
-    return None
+    raise LookupError(f"no member of the group {group!r} has partition {partition} of {topic!r}")
 
 
 def read_key(servers: str, topic: str, key: str | bytes) -> Iterator[Message]:

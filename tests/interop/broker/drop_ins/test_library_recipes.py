@@ -8,10 +8,11 @@ import runpy
 import subprocess
 import sys
 import uuid
+from collections import Counter
 from contextlib import ExitStack, closing
 
 import pytest
-from confluent_kafka import Consumer, Producer
+from confluent_kafka import Consumer, ConsumerGroupState, Producer
 from confluent_kafka.admin import AdminClient
 from kafka_broker import TARGET
 from waiting import wait_until
@@ -35,8 +36,11 @@ def test_the_owner_is_the_consumer_that_receives_the_key(new_topic):
             received.update((message.key(), name) for message in consumer.consume(100, 0.1))
         return [len(consumer.assignment()) for consumer in consumers.values()] == [3, 3]
 
-    def find_owner(key):
-        return RECIPES["find_owner"](admin, topic.name, topic.name, key)
+    def find_owner(key, group=topic.name, name=topic.name):
+        return RECIPES["find_owner"](admin, group, name, key)
+
+    def state():
+        return admin.describe_consumer_groups([topic.name])[topic.name].result().state
 
     with ExitStack() as stack:
         names = ("a:8080", "b:8080")
@@ -49,6 +53,19 @@ def test_the_owner_is_the_consumer_that_receives_the_key(new_topic):
         wait_until(lambda: poll() and len(received) == len(KEYS))
         assert {key: find_owner(key) for key in KEYS} == received
         assert set(received.values()) == set(names)
+
+        with pytest.raises(ValueError, match="does not exist"):
+            find_owner(KEYS[0], group=f"{topic.name}-misspelled")
+        with pytest.raises(LookupError, match="no member"):
+            find_owner(KEYS[0], name=new_topic(1).name)
+        # The rebalance cannot finish, because the first two consumers are not polled.
+        stack.enter_context(closing(Consumer(group))).subscribe([topic.name])
+        wait_until(lambda: state() != ConsumerGroupState.STABLE)
+        with pytest.raises(LookupError, match="rebalancing"):
+            find_owner(KEYS[0])
+        for consumer in consumers.values():
+            consumer.close()
+    wait_until(lambda: state() == ConsumerGroupState.EMPTY)
     assert find_owner(KEYS[0]) is None
 
 
@@ -65,6 +82,24 @@ def test_generated_keys_reach_their_partition(new_topic):
     made = copartition.keys_for(6, "java", partition=5, each=2, prefix="user-")
     topic.send([entry.key.encode() for entry in made.keys])
     assert [record.partition for record in topic.read()] == [5, 5]
+
+
+def test_a_salted_key_is_spread_and_finds_its_copies_in_the_joined_topic(new_topic):
+    orders, customers = new_topic(12), new_topic(12)
+    made = copartition.keys_for(12, "java", partition=range(6), prefix="cust-big#")
+    salted = [entry.key.encode() for entry in made.keys]
+    orders.send([b"cust-big", *salted * 5])
+    records = orders.read()
+    assert Counter(record.partition for record in records[1:]) == dict.fromkeys(range(6), 5)
+
+    def count_joined():
+        partners = {(record.partition, record.key) for record in customers.read()}
+        return sum((record.partition, record.key) in partners for record in records)
+
+    customers.send([b"cust-big"])
+    assert count_joined() == 1
+    customers.send(salted)
+    assert count_joined() == len(records)
 
 
 def test_only_hot_keys_reach_the_reserved_partitions(new_topic):
