@@ -136,12 +136,20 @@ pub use questions::compare::{
     Checked, CoPartitioned, CompareOptions, Compared, ComparedTopic, Comparison, ComparisonCheck,
     DifferentKey, Remedy, TopicToCompare, compare,
 };
+#[cfg(feature = "command")]
+pub use questions::compare::{
+    ComparedGroup, ComparedWithGroup, DifferentMembers, MemberComparison,
+};
+#[cfg(feature = "command")]
+pub use questions::consumer_group::{GroupDescription, GroupMember, GroupState};
 pub use questions::explain::{
     ClientCondition, ClientsOnPartition, EquivalentClients, ExplainOptions, ExplainedKey,
     Explanation, PartitionerAnswer, PartitionerKind, SameHere,
 };
 #[cfg(feature = "command")]
-pub use questions::find::{Elsewhere, Find, FindOptions, FoundOn, FoundRecord, WriteOrder};
+pub use questions::find::{
+    Elsewhere, Find, FindOptions, FoundOn, FoundRecord, KeyConsumer, KeyGroup, WriteOrder,
+};
 #[cfg(feature = "command")]
 pub use questions::group::{CoordinatorInfo, GroupCoordinator, GroupOptions, GroupPartition};
 pub use questions::identify::{

@@ -6,7 +6,7 @@ use schemars::{JsonSchema, Schema, generate::SchemaSettings};
 use crate::clients::{Clients, Settings};
 use crate::questions::check_config::CheckedConfig;
 use crate::questions::choose_key::KeyChoice;
-use crate::questions::compare::Compared;
+use crate::questions::compare::{Compared, ComparedWithGroup};
 use crate::questions::explain::Explanation;
 use crate::questions::find::Find;
 use crate::questions::group::GroupPartition;
@@ -36,6 +36,7 @@ pub fn schemas() -> Vec<(&'static str, Schema)> {
         ("keys-for", schema::<KeysFor>()),
         ("probe-keys", schema::<ProbeKeys>()),
         ("compare", schema::<Compared>()),
+        ("compare --group", schema::<ComparedWithGroup>()),
         ("plan", schema::<Plan>()),
         ("choose-key", schema::<KeyChoice>()),
         ("settings", schema::<Settings>()),

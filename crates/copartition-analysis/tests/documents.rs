@@ -20,6 +20,8 @@ use copartition_analysis::{
 use copartition_input::{InputFormat, KeyField, ReadOptions, open, parse_settings};
 use serde_json::{Value, to_value};
 
+use crate::consumer_group::stable_group;
+
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 /// The header of the CSV dumps in this file.
@@ -125,7 +127,7 @@ fn all_documents(key_display: &KeyDisplay) -> TestResult<Vec<Document>> {
     documents.extend(identify_and_split_keys_documents(&inputs, key_display)?);
     documents.push(verify_document(&inputs, key_display)?);
     documents.extend(generated_key_documents()?);
-    documents.push(compare_document(&inputs, key_display)?);
+    documents.extend(compare_documents(&inputs, key_display)?);
     documents.extend(plan_documents(&inputs, key_display)?);
     documents.push(choose_key_document(key_display)?);
     documents.extend(client_documents()?);
@@ -157,10 +159,18 @@ fn single_key_documents(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult
         .run([text])
     };
 
-    let find_options =
-        FindOptions { all_partitions: true, key_display: *key_display, ..Default::default() };
-    let mut find = find_options.start(KEY, PARTITION_COUNT)?;
-    find.read_source(open_csv(&inputs.librdkafka)?.as_mut(), |_| Ok::<_, Error>(()))?;
+    let find_options = FindOptions {
+        topic: "orders".into(),
+        all_partitions: true,
+        key_display: *key_display,
+        ..Default::default()
+    };
+    let find = |key| -> TestResult<Value> {
+        let mut find = find_options.clone().start(key, PARTITION_COUNT)?;
+        find.read_source(open_csv(&inputs.librdkafka)?.as_mut(), |_| Ok::<_, Error>(()))?;
+        find.add_group(&stable_group("range", &["aaaaaabbbbbb"]), &[Some(1); 12]);
+        Ok(to_value(find)?)
+    };
 
     Ok(vec![
         ("where", to_value(where_options.run(KEY, PARTITION_COUNT)?)?),
@@ -169,7 +179,9 @@ fn single_key_documents(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult
         ("explain", to_value(explain.run(KEY, PartitionCount::try_from(16)?))?),
         ("key", to_value(key_forms(b"customer-1", KeyFormat::Utf8)?)?),
         ("key", to_value(key_forms(b"00ff", KeyFormat::Hex)?)?),
-        ("find", to_value(find)?),
+        ("find", find(KEY)?),
+        // This document has a key of the topic as an example.
+        ("find", find(Some(b"absent"))?),
     ])
 }
 
@@ -263,14 +275,20 @@ fn generated_key_documents() -> TestResult<Vec<Document>> {
     ])
 }
 
-/// Returns the document of `compare` for two topics that are not co-partitioned.
-fn compare_document(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult<Document> {
+/// Returns the documents of `compare` for two topics that are not co-partitioned, without and with
+/// a group whose members differ.
+fn compare_documents(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult<Vec<Document>> {
     let topic = |name: &str, csv: &str| -> TestResult<TopicToCompare> {
         let [name, input, cli_arguments] = [name; 3].map(String::from);
         Ok(TopicToCompare { name, input, cli_arguments, observed: observe(&[csv])? })
     };
     let topics = [topic("orders", &inputs.java)?, topic("payments", &inputs.librdkafka)?];
-    Ok(("compare", to_value(compare(&topics, key_display, 100))?))
+    let compared = compare(&topics, key_display, 100);
+    let group = stable_group("sticky", &["aaaaaaaaaaaa", "bbbbbbbbbbbb"]);
+    Ok(vec![
+        ("compare", to_value(&compared)?),
+        ("compare --group", to_value(compared.with_group(&group, &["orders", "payments"]))?),
+    ])
 }
 
 /// Returns two documents of `plan`: the first with records, and the second without any.
@@ -359,7 +377,7 @@ fn every_document_has_the_schema_version() -> TestResult {
     for (command, document) in &documents {
         assert_eq!(document["schema"], SCHEMA_VERSION, "{command}");
     }
-    assert_eq!(documents.len(), 31);
+    assert_eq!(documents.len(), 33);
     Ok(())
 }
 
@@ -409,12 +427,14 @@ fn redacted_documents_contain_no_key() -> TestResult {
             "explain",
             "key",
             "find",
+            "find",
             "spread",
             "spread",
             "split-keys",
             "split-keys",
             "verify",
             "compare",
+            "compare --group",
             "plan",
             "choose-key",
             "watch"

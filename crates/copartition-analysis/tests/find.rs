@@ -3,7 +3,7 @@
 
 use copartition::{PartitionCount, Partitioner, Placement, Rule, resolve};
 use copartition_analysis::report::TerminalOptions;
-use copartition_analysis::{AnalysisResult, Error, Find, FindOptions, WriteOrder};
+use copartition_analysis::{AnalysisResult, Error, Find, FindOptions, KeyDisplay, WriteOrder};
 use copartition_input::{InputFormat, ReadOptions, open};
 
 type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
@@ -198,5 +198,30 @@ next  find out which partitioners wrote the whole topic
 
 "#]]
     );
+    Ok(())
+}
+
+#[test]
+fn a_failed_search_says_how_many_records_it_read_and_shows_one_key() -> TestResult {
+    let notes = |rows: &str, redact| -> TestResult<String> {
+        let key_display = KeyDisplay { redact, ..Default::default() };
+        let options = FindOptions { all_partitions: true, key_display, ..Default::default() };
+        let mut find = options.start(Some(KEY), PartitionCount::try_from(6)?)?;
+        search_rows(&mut find, rows)?;
+        Ok(find.notes().join("\n"))
+    };
+
+    let other_spelling = ",0,1\nUSER-1,2,2\nUSER-3,4,3\n";
+    let text = notes(other_spelling, false)?;
+    assert!(
+        text.starts_with("read 3 records, with keys such as `USER-1`\nwanted exactly `user-3`")
+    );
+    assert_eq!(
+        notes(other_spelling, true)?,
+        "read 3 records; without --redact, one of their keys is shown"
+    );
+    assert_eq!(notes("", false)?, "read 0 records");
+    assert_eq!(notes(",0,1\n", false)?, "read 1 record, all with a null or empty key");
+    assert_eq!(notes("USER-1,2,2\nuser-3,5,3\n", false)?, "");
     Ok(())
 }

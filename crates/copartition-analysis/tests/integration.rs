@@ -6,6 +6,7 @@ mod batches;
 mod check_config;
 mod choose_key;
 mod compare;
+mod consumer_group;
 mod documents;
 mod error_vectors;
 mod explain;

@@ -1,13 +1,15 @@
 //! `copartition compare`: checks whether two or more topics are co-partitioned.
 
 use clap::Args;
+use clap::builder::NonEmptyStringValueParser;
 use copartition_analysis::{AnalysisResult, CompareOptions, TopicToCompare};
 
-use crate::args::ReportArgs;
+use crate::args::{OutputFormat, ReportArgs};
 use crate::error::CliResult;
 use crate::help::REPAIR_DETAILS_HELP;
 use crate::input::{MultipleInputArgs, ReadSummary};
 use crate::output::Output;
+use crate::stderr::print_note;
 
 /// Check whether topics are co-partitioned, as a join requires.
 ///
@@ -18,12 +20,20 @@ use crate::output::Output;
 ///
 /// Exits with 1 if a topic differs from the first. Exits with 3 (cannot tell) if the topics share
 /// no keys, or so few that their partitions could match by chance, or if keys are damaged.
+///
+/// With --group, it also exits with 1 if equal partitions go to different members. It exits with 3
+/// if the next rebalance can separate them, if Kafka Streams has separated them, or if the group is
+/// empty, unknown or rebalancing, or does not read both topics.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     pub(crate) inputs: MultipleInputArgs,
+    /// Also check that this consumer group gives equal partitions of the topics to the same member.
+    /// This needs Describe on the group, and does not join it
+    #[arg(long, value_name = "GROUP", value_parser = NonEmptyStringValueParser::new())]
+    group: Option<String>,
     #[command(flatten)]
     pub(crate) report: ReportArgs,
 }
@@ -36,9 +46,18 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
         key_display: args.report.display.to_key_display(),
     };
 
+    let topic_names =
+        if args.group.is_some() { args.inputs.list_topics_for_group()? } else { Vec::new() };
+    let inputs = args.inputs.open(args.report.display.redact)?;
+    // The group is described first, so that a failed request does not waste a long read.
+    let group = match (&args.group, inputs.first()) {
+        (Some(name), Some(input)) => input.describe_group(name)?,
+        _ => None,
+    };
+
     let mut topics = Vec::new();
     let mut summary = ReadSummary::default();
-    for input in args.inputs.open(args.report.display.redact)? {
+    for input in inputs {
         let mut topic = TopicToCompare {
             input: input.full_name.clone(),
             cli_arguments: input.cli_arguments.clone(),
@@ -60,7 +79,18 @@ pub(crate) fn run(args: &CompareArgs, output: &mut Output) -> CliResult {
 
     let mut result = options.run(&topics)?;
     result.set_context(&summary.context);
-    // The report needs no input name or arguments, because each topic carries its own.
+    // The reports need no input name or arguments, because each topic carries its own.
+    let Some(group) = group else {
+        let make_report = |max_rows| result.to_report("", max_rows);
+        return output.print_result_with(&args.report, page, &result, &summary, &make_report);
+    };
+
+    let result = result.with_group(&group, &topic_names);
+    if args.report.format() == OutputFormat::Csv {
+        for note in result.notes() {
+            print_note(&note);
+        }
+    }
     let make_report = |max_rows| result.to_report("", max_rows);
     output.print_result_with(&args.report, page, &result, &summary, &make_report)
 }

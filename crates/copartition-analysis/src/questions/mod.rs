@@ -7,6 +7,8 @@
 pub(crate) mod check_config;
 pub(crate) mod choose_key;
 pub(crate) mod compare;
+#[cfg(feature = "command")]
+pub(crate) mod consumer_group;
 mod doubtful_lines;
 pub(crate) mod explain;
 #[cfg(feature = "command")]

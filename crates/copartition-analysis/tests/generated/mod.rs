@@ -103,10 +103,11 @@ fn each_condition_is_explained_below_its_table() {
 fn binding_shapes() -> Vec<Shape> {
     // The bindings have their own objects for `settings` and `clients`, always count keys in
     // `spread`, and have no functions for the other questions about one key or a live topic.
-    const CLI_ONLY_DOCUMENTS: [&str; 9] = [
+    const CLI_ONLY_DOCUMENTS: [&str; 10] = [
         "settings",
         "clients",
         "spread --counts-only",
+        "compare --group",
         "where",
         "key",
         "find",

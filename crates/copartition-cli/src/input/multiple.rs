@@ -12,7 +12,7 @@ use clap::Args;
 use copartition::PartitionCount;
 use copartition_analysis::records::{RecordFilter, RecordSource};
 use copartition_analysis::report::shell_quote_path;
-use copartition_analysis::{self as analysis, escape_invisible};
+use copartition_analysis::{self as analysis, GroupDescription, escape_invisible};
 use copartition_input::ReadPurpose;
 
 use super::file::{FileArgs, ReadRequirements, files_only_error};
@@ -106,6 +106,33 @@ impl MultipleInputArgs {
     /// Prints that the keys of the input `name` exceeded the memory limit.
     pub(crate) fn print_memory_limit_note(&self, name: &str) {
         print_memory_limit_note(name, self.key_memory());
+    }
+
+    /// Returns the broker's name for each input. Fails unless all inputs are live topics of one
+    /// cluster, since only those can be read by one consumer group.
+    pub(crate) fn list_topics_for_group(&self) -> CliResult<Vec<&str>> {
+        let mut topics = Vec::new();
+        let mut first_cluster = None;
+        for spec in self.parse_specs()? {
+            match spec {
+                InputSpec::File(path) => {
+                    return Err(CliError::Message(format!(
+                        "--group needs live topics, but {} is a file: use -b, and -t for each topic",
+                        path.to_string_lossy()
+                    )));
+                }
+                InputSpec::Topic { full_name, topic, cluster_config } => {
+                    if *first_cluster.get_or_insert(cluster_config) != cluster_config {
+                        return Err(CliError::Message(format!(
+                            "--group needs topics of one cluster, but {full_name} has other \
+                             connection settings than the first topic: use -t for each topic"
+                        )));
+                    }
+                    topics.push(topic);
+                }
+            }
+        }
+        Ok(topics)
     }
 
     /// Validates the arguments, and connects to the live topics. Files are opened later, by
@@ -284,6 +311,14 @@ impl ComparedInput<'_> {
     /// Returns the input's value of `-n`, or else the live topic's partition count.
     pub(crate) fn partition_count(&self) -> PartitionCount {
         self.partition_count
+    }
+
+    /// Asks a live topic's cluster about a consumer group. Returns `None` for a file.
+    pub(crate) fn describe_group(&self, group: &str) -> CliResult<Option<GroupDescription>> {
+        match &self.source {
+            InputSource::File(..) => Ok(None),
+            InputSource::Topic(topic) => Ok(Some(topic.describe_group(group)?)),
+        }
     }
 
     /// Passes the selected records to `consume`, and prints any warnings about a file. Returns

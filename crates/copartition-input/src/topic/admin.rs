@@ -1,5 +1,5 @@
 //! Requests for a topic's partitions, leaders, offsets and configuration, and for a consumer
-//! group's coordinator and committed offsets.
+//! group's committed offsets.
 //!
 //! The requests are methods of [`Consumer`] (one topic) and [`Client`] (many topics). All of them
 //! block, and none changes the cluster. The file also has the wrappers that own librdkafka's
@@ -68,36 +68,6 @@ impl Consumer {
         unsafe { self.client.fetch_metadata(Some(self.topic), timeout) }
     }
 
-    /// Returns the broker id and the `host:port` address of a consumer group's coordinator.
-    ///
-    /// librdkafka looks up a coordinator only as a step of another request, so this sends
-    /// `DescribeConsumerGroups`, which changes nothing.
-    pub(super) fn fetch_coordinator(
-        &self,
-        group: &str,
-        deadline: Instant,
-    ) -> Result<(i32, String), String> {
-        let group =
-            CString::new(group).map_err(|_| "the group name must not contain a NUL byte")?;
-        let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_DESCRIBECONSUMERGROUPS;
-        let response =
-            self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
-                // SAFETY: all pointers must be live during the call. `self` keeps the client alive,
-                // `group` is a local, and `send_admin_request` owns `options` and `queue`.
-                unsafe {
-                    librdkafka::rd_kafka_DescribeConsumerGroups(
-                        self.client.as_ptr(),
-                        // An array of group names, and its length.
-                        [group.as_ptr()].as_mut_ptr(),
-                        1,
-                        options,
-                        queue,
-                    );
-                }
-            })?;
-        response.to_coordinator()
-    }
-
     /// Returns the high watermark of each partition: the offset after its last record, including
     /// the records of open transactions.
     pub(super) fn fetch_high_watermarks(
@@ -134,6 +104,16 @@ impl Consumer {
         }
     }
 
+    /// Returns whether `__consumer_offsets` certainly does not exist, so that no group does. A
+    /// request about a group would then make the broker create that topic.
+    ///
+    /// Any other error of the topic is ignored: most users may not describe it, and do not need to.
+    pub(super) fn lacks_offsets_topic(&self, deadline: Instant) -> Result<bool, String> {
+        let offsets_topic = Self::new(&self.client, CONSUMER_OFFSETS_TOPIC)?;
+        let count = offsets_topic.fetch_partition_count(deadline);
+        Ok(matches!(count, Ok(Err(error)) if error == UNKNOWN_TOPIC_MESSAGE))
+    }
+
     /// Returns the offset that a consumer group has committed for each partition, or `None` for a
     /// partition without a commit. A group without any commit is an error.
     pub(super) fn fetch_committed_offsets(
@@ -142,16 +122,24 @@ impl Consumer {
         partition_count: i32,
         deadline: Instant,
     ) -> Result<Vec<Option<i64>>, String> {
-        let no_offsets_error =
-            || format!("consumer group {group} has no committed offsets for this topic");
+        let offsets = self.list_group_offsets(group, partition_count, deadline)?;
+        if offsets.iter().all(Option::is_none) {
+            return Err(format!("consumer group {group} has no committed offsets for this topic"));
+        }
+        Ok(offsets)
+    }
 
-        // A request about a group would make the broker create `__consumer_offsets`, so stop if
-        // that topic certainly does not exist. Any other error is ignored: most users may not
-        // describe the topic, and do not need to.
-        let offsets_topic = Self::new(&self.client, CONSUMER_OFFSETS_TOPIC)?;
-        if matches!(offsets_topic.fetch_partition_count(deadline), Ok(Err(error)) if error == UNKNOWN_TOPIC_MESSAGE)
-        {
-            return Err(no_offsets_error());
+    /// Returns the offset that a consumer group has committed for each partition, or `None` for a
+    /// partition without a commit. The group need not exist.
+    pub(super) fn list_group_offsets(
+        &self,
+        group: &str,
+        partition_count: i32,
+        deadline: Instant,
+    ) -> Result<Vec<Option<i64>>, String> {
+        let mut offsets = vec![None; usize::try_from(partition_count).unwrap_or(0)];
+        if self.lacks_offsets_topic(deadline)? {
+            return Ok(offsets);
         }
 
         let name = CString::new(group).map_err(|_| "the group name must not contain a NUL byte")?;
@@ -177,11 +165,10 @@ impl Consumer {
                 }
             })?;
 
-        let mut offsets = vec![None; usize::try_from(partition_count).unwrap_or(0)];
         response.for_each_committed_offset(|partition, offset| {
             store_offset(&mut offsets, partition, offset)
         })?;
-        if offsets.iter().all(Option::is_none) { Err(no_offsets_error()) } else { Ok(offsets) }
+        Ok(offsets)
     }
 
     /// Lists all partitions of the topic, with `offset` as the offset of each.
@@ -448,39 +435,6 @@ impl Drop for TopicPartitionList {
 pub(super) struct AdminResponse(pub(super) NonNull<librdkafka::rd_kafka_event_t>);
 
 impl AdminResponse {
-    /// Returns the coordinator's broker id and address from a `DescribeConsumerGroups` response
-    /// about one group.
-    fn to_coordinator(&self) -> Result<(i32, String), String> {
-        // SAFETY: each pointer must be live and not null. All point into the event that `self`
-        // owns, and the result, the array's length, the error and the node are checked before use.
-        unsafe {
-            let result = librdkafka::rd_kafka_event_DescribeConsumerGroups_result(self.0.as_ptr());
-            let mut count = 0;
-            if result.is_null() {
-                return Err("unexpected response to a DescribeConsumerGroups request".into());
-            }
-            let groups =
-                librdkafka::rd_kafka_DescribeConsumerGroups_result_groups(result, &mut count);
-            if groups.is_null() || count != 1 {
-                return Err(format!("expected one group in the broker's response, got {count}"));
-            }
-
-            let group = *groups;
-            let error = librdkafka::rd_kafka_ConsumerGroupDescription_error(group);
-            if !error.is_null() {
-                return Err(string_from_ptr(librdkafka::rd_kafka_error_string(error)));
-            }
-
-            let node = librdkafka::rd_kafka_ConsumerGroupDescription_coordinator(group);
-            if node.is_null() {
-                return Err("the broker's response names no coordinator for the group".into());
-            }
-            let host = string_from_ptr(librdkafka::rd_kafka_Node_host(node));
-            let port = librdkafka::rd_kafka_Node_port(node);
-            Ok((librdkafka::rd_kafka_Node_id(node), format!("{host}:{port}")))
-        }
-    }
-
     /// Calls `visit` with each partition and its offset in a `ListConsumerGroupOffsets` response
     /// about one group.
     fn for_each_committed_offset(&self, mut visit: impl FnMut(i32, i64)) -> Result<(), String> {

@@ -15,6 +15,7 @@ mod client;
 mod connection;
 mod consumer;
 mod coordinator;
+mod describe_group;
 mod describe_topics;
 mod error_buffer;
 mod fetch_size;

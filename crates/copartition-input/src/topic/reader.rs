@@ -14,7 +14,7 @@ use copartition_analysis::records::{
     Batch, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordFilter, RecordMetadata,
     RecordSource, SourceInfo,
 };
-use copartition_analysis::{Error, TopicSettings};
+use copartition_analysis::{Error, GroupDescription, TopicSettings};
 use copartition_login::Properties;
 
 use super::client::Client;
@@ -209,6 +209,34 @@ impl TopicReader {
     /// Asks the broker for the topic's settings. Those that the user may not read are left out.
     pub fn fetch_settings(&self) -> TopicSettings {
         self.consumer.fetch_settings(self.timeout.min(MAX_CONFIG_TIMEOUT))
+    }
+
+    /// Asks the topic's cluster for a consumer group's state and members.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the user may not describe the group, or its coordinator does not respond in time.
+    pub fn describe_group(&self, group: &str) -> Result<GroupDescription, Error> {
+        let description = self.consumer.describe_group(group, Instant::now() + self.timeout);
+        description.map_err(|error| self.to_group_error(group, &error))
+    }
+
+    /// Returns a consumer group's committed offset for each partition of the topic, if it has one.
+    ///
+    /// # Errors
+    ///
+    /// Fails in the same cases as [`describe_group`](Self::describe_group).
+    pub fn fetch_group_offsets(&self, group: &str) -> Result<Vec<Option<i64>>, Error> {
+        let count = self.partition_count.get().cast_signed();
+        let offsets = self.consumer.list_group_offsets(group, count, Instant::now() + self.timeout);
+        offsets.map_err(|error| self.to_group_error(group, &error))
+    }
+
+    fn to_group_error(&self, group: &str, error: &str) -> Error {
+        Error::in_source(
+            &self.servers,
+            format!("the request for the group {group} failed: {error}"),
+        )
     }
 
     /// Reads only the partitions for which `is_wanted` is true from now on. A partition that is

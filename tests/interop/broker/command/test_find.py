@@ -15,6 +15,7 @@ from kafka import KafkaConsumer, KafkaProducer, TopicPartition
 from kafka.admin import NewPartitions
 from kafka.structs import OffsetAndMetadata
 from kafka_broker import Broker
+from shop import Shop
 
 CLI = os.environ.get("COPARTITION_CLI", str(kafka_broker.TARGET / "stage/bin/copartition"))
 SECONDS = 150
@@ -105,6 +106,13 @@ def test_a_key_that_is_not_there_is_not_found(new_topic):
     assert found["records"] == [] and "--all-partitions to search the other 5" in said
     found, said = find(topic, exits=3)
     assert found["records"] == [] and said.endswith("not found on any partition\n")
+    assert (found["records_read"], found["example_key"]["key"]) == (1, "user-1")
+    live = ("find", KEY, "-t", topic.name, "-b", topic.bootstrap_servers)
+    assert "1 record, with keys such as `user-1`" in run(*live, exits=3).stdout
+    assert "1 record, with keys such as `user-1`" in run(*live, "--format", "csv", exits=3).stderr
+    for output_format in ("table", "json", "ndjson", "csv"):
+        done = run(*live, "--redact", "--format", output_format, exits=3)
+        assert "user-" not in done.stdout + done.stderr
 
 
 def test_a_split_key_fails_although_the_reader_has_stopped(new_topic):
@@ -219,6 +227,11 @@ def test_a_groups_coordinator_leads_its_partition(new_topic, name):
 
 def test_asking_for_a_group_does_not_make_the_topic_of_offsets():
     with Broker() as fresh:
+        shop = Shop(fresh.bootstrap_servers)
+        shop.create("orders")
+        live = ("-t", "orders", "-b", fresh.bootstrap_servers, "--group", "my-group")
+        assert "my-group does not exist" in run("find", KEY, *live, exits=3).stdout
+        del shop.admin
         for _ in range(2):
             refused = group("my-group", fresh.bootstrap_servers, exits=2)
             assert "__consumer_offsets: the topic does not exist" in refused.stderr

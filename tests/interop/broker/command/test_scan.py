@@ -136,3 +136,11 @@ def test_a_foreign_record_in_a_topic_of_streams_is_found(shop, scanned):
         shop.send(name, [key], more=lambda at, wrong=wrong: wrong)
     found = findings(scan(shop, "-t", "shop-.*", "-t", "out-.*", exits=1), "fault")
     assert found == dict.fromkeys(names, "misplaced_records")
+
+
+def test_a_denied_group_is_an_error_only_with_the_option_that_names_it(shop):
+    for command in (("find", "customer-1"), ("compare", "-t", "payments")):
+        arguments = (*command, "-t", "orders", "-b", shop.servers, "--timeout", 60)
+        run(*arguments)
+        refused = run(*arguments, "--group", "secret", exits=2)
+        assert "needs Describe on the group" in refused.stderr and not refused.stdout

@@ -2,10 +2,13 @@
 //!
 //! Two topics are co-partitioned if they have the same partition count and each key that they share
 //! is on the same partition in both. Joins need this. The first topic is compared with each of the
-//! others: `topic_pair` runs the checks, and `advice` then chooses the repair.
+//! others: `topic_pair` runs the checks, and `advice` then chooses the repair. For the CLI, `group`
+//! also checks the consumers that join the topics.
 
 mod advice;
 mod compared_side;
+#[cfg(feature = "command")]
+mod group;
 mod remedy;
 mod report;
 mod result;
@@ -17,6 +20,8 @@ mod topic_pair;
 use copartition::PartitionCount;
 
 use self::compared_side::ComparedSide;
+#[cfg(feature = "command")]
+pub use self::group::{ComparedGroup, ComparedWithGroup, DifferentMembers, MemberComparison};
 pub use self::remedy::Remedy;
 pub use self::result::{
     Checked, CoPartitioned, Compared, ComparedTopic, Comparison, ComparisonCheck, DifferentKey,

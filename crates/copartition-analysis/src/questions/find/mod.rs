@@ -8,6 +8,7 @@
 //! contains that input, `Assumed` if the key may be the input, `Missing` if the key lacks it, and
 //! `Unassigned` if the tool sends such a record to any partition.
 
+mod group;
 mod report;
 mod result;
 
@@ -15,6 +16,7 @@ use std::collections::BTreeSet;
 
 use copartition::{CLIENTS, PartitionCount, Partitioner, Placement, Resolved, Usage};
 
+pub use self::group::{KeyConsumer, KeyGroup};
 pub use self::result::{Elsewhere, Find, FoundOn, FoundRecord, WriteOrder};
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
@@ -62,10 +64,13 @@ impl FindOptions {
             version_note: resolved.version_note.map(|note| note.to_string()),
             expected_partition: placed_on,
             all_partitions: self.all_partitions,
+            records_read: 0,
             records: Vec::new(),
             locations: Vec::new(),
             unexpected_locations: Vec::new(),
             versions: Vec::new(),
+            example_key: None,
+            group: None,
             version_partitions: BTreeSet::new(),
             occurrences: Vec::new(),
             partition_count,
@@ -180,9 +185,11 @@ impl Find {
         loop {
             let has_more = source.read(&mut batch)?;
             for record in batch.records() {
+                self.records_read = self.records_read.saturating_add(record.weight);
                 let version =
                     self.versions.iter().position(|version| version.key.bytes() == record.key);
                 if version.is_none() && record.key != key.bytes() {
+                    self.keep_as_example(record.key);
                     continue;
                 }
                 let partition = record.partition.ok_or_else(|| {
@@ -201,9 +208,18 @@ impl Find {
         Ok(())
     }
 
+    /// Keeps the first key that is neither null nor empty, while the wanted key has no record.
+    fn keep_as_example(&mut self, key: Option<&[u8]>) {
+        let is_needed = self.example_key.is_none() && self.occurrences.is_empty();
+        if is_needed && key.is_some_and(|key| !key.is_empty()) {
+            self.example_key = Some(ShownKey::new(key, &self.key_display));
+        }
+    }
+
     /// Stores a record of the key. `version` is the index of the schema version that its key
     /// matches.
     fn add_record(&mut self, partition: u32, record: &Record<'_>, version: Option<usize>) {
+        self.example_key = None;
         self.version_partitions.extend(version.map(|version| (version, partition)));
         let metadata = RecordMetadata { label: None, ..record.metadata };
         self.records.push(FoundRecord {

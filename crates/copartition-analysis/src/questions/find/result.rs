@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use copartition::{Client, PartitionCount, Partitioner};
 use serde::Serialize;
 
+use super::KeyGroup;
 use crate::answer::as_json;
 use crate::key::{KeyDisplay, KeyVersion, ShownKey};
 use crate::observed::KeyOccurrence;
@@ -61,6 +62,8 @@ pub struct Find {
     pub expected_partition: Option<u32>,
     /// Whether all partitions were read, or only the expected one.
     pub all_partitions: bool,
+    /// The number of records that were read, with any key.
+    pub records_read: u64,
     /// The key's records, in the order in which they were read; only the first 100000.
     pub records: Vec<FoundRecord>,
     /// Each partition that has records of the key.
@@ -73,6 +76,12 @@ pub struct Find {
     /// are found. `key` and `placed_on` are those of the newest version that has records.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub versions: Vec<KeyVersion>,
+    /// If the key was not found: the first key that was read and is neither null nor empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub example_key: Option<ShownKey>,
+    /// With `--group`: who reads the key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub group: Option<KeyGroup>,
     /// Pairs of an index into `versions` and a partition on which that version has records.
     #[serde(skip)]
     pub(super) version_partitions: BTreeSet<(usize, u32)>,

@@ -1,0 +1,202 @@
+//! Tests what `find` and `compare` conclude from the description of a consumer group.
+//!
+//! The suite `broker` gets such descriptions from real consumers. These tests add the states that
+//! are expensive or too brief to produce there.
+
+use copartition::{PartitionCount, Rule};
+use copartition_analysis::records::RecordMetadata;
+use copartition_analysis::report::TerminalOptions;
+use copartition_analysis::{
+    AnalysisResult, ComparedWithGroup, Error, Find, FindOptions, GroupDescription, GroupMember,
+    GroupState, KeyDisplay, ObservedTopic, Status, TopicToCompare, compare,
+};
+use copartition_input::{InputFormat, ReadOptions, open};
+
+type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
+
+const TOPICS: [&str; 3] = ["orders", "payments", "refunds"];
+
+/// The states in which a group's members are not known, each with a part of its explanation.
+const UNSTABLE_STATES: [(GroupState, &str); 3] = [
+    (GroupState::Rebalancing, "is rebalancing"),
+    (GroupState::Unknown, "does not exist, or it uses group.protocol=streams"),
+    (GroupState::NotDescribed, "cannot be described"),
+];
+
+/// Returns a stable group of the members `a` and `b`. `assignments` has a text for each of the
+/// [`TOPICS`], whose characters are the members of its partitions. `-` stands for no member.
+pub(crate) fn stable_group(assignor: &str, assignments: &[&str]) -> GroupDescription {
+    let members = ['a', 'b'].map(|name| {
+        let mut partitions = Vec::new();
+        for (topic, assignment) in TOPICS.iter().zip(assignments) {
+            let own = (0..).zip(assignment.chars()).filter(|(_, member)| *member == name);
+            partitions.extend(own.map(|(partition, _)| (topic.to_string(), partition)));
+        }
+        let member = GroupMember {
+            member_id: format!("member-{name}"),
+            client_id: format!("client-{name}"),
+            host: format!("/host-{name}"),
+        };
+        (member, partitions)
+    });
+    GroupDescription {
+        assignor: assignor.into(),
+        members: members.into(),
+        ..GroupDescription::without_members("billing", GroupState::Stable)
+    }
+}
+
+/// Compares topics that have the same keys, each placed by a rule with a partition count.
+fn compare_topics(
+    placements: &[(&str, i64)],
+    group: &GroupDescription,
+) -> TestResult<ComparedWithGroup> {
+    let mut topics = Vec::new();
+    for (name, (rule, count)) in TOPICS.iter().zip(placements) {
+        let rule = Rule::named(rule).ok_or("no such rule")?;
+        let count = PartitionCount::try_from(*count)?;
+        let mut observed = ObservedTopic::new(count, usize::MAX);
+        for key in (0..60).map(|number| format!("user-{number}").into_bytes()) {
+            observed.add_key(Some(&key), rule.partition(&key, count), 1, RecordMetadata::default());
+        }
+        let [name, input, cli_arguments] = [*name; 3].map(String::from);
+        topics.push(TopicToCompare { name, input, cli_arguments, observed });
+    }
+    Ok(compare(&topics, &KeyDisplay::default(), 10).with_group(group, &TOPICS))
+}
+
+fn compare_copartitioned(group: &GroupDescription) -> TestResult<ComparedWithGroup> {
+    compare_topics(&[("murmur2", 3); 2], group)
+}
+
+/// Searches `orders` for `user-3`, which Java puts on partition 5 of 6. `rows` are its records, as
+/// CSV with the columns `key,partition,offset`. The group has committed offset 8 on partition 5.
+fn find_with_group(rows: &str, group: &GroupDescription) -> TestResult<Find> {
+    let options =
+        FindOptions { topic: "orders".into(), all_partitions: true, ..Default::default() };
+    let mut find = options.start(Some(b"user-3"), PartitionCount::try_from(6)?)?;
+    let fields = ReadOptions {
+        key_field: Some("key".into()),
+        partition_field: Some("partition".into()),
+        offset_field: Some("offset".into()),
+        ..ReadOptions::default()
+    };
+    let csv = Box::new(std::io::Cursor::new(format!("key,partition,offset\n{rows}")));
+    let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
+    find.read_source(source.as_mut(), |_| Ok::<_, Error>(()))?;
+    find.add_group(group, &[None, None, None, None, None, Some(8)]);
+    Ok(find)
+}
+
+/// Returns the report without line breaks inside its sentences.
+fn report_text(result: &impl AnalysisResult) -> String {
+    let terminal = TerminalOptions { width: 1000, has_color: false, show_details: false };
+    result.to_report("", 10).to_text(terminal)
+}
+
+#[test]
+fn the_assignor_decides_what_equal_and_different_members_prove() -> TestResult {
+    for (assignor, payments, status, fix) in [
+        ("range", "aab", Status::Passed, ""),
+        ("range", "aaa", Status::Failed, "subscribe every member to both"),
+        ("stream", "aab", Status::Passed, ""),
+        ("stream", "aba", Status::Unknown, ""),
+        ("roundrobin", "aab", Status::Unknown, "stop all members, and start them with"),
+        ("cooperative-sticky", "aba", Status::Failed, "stop all members, and start them with"),
+    ] {
+        let result = compare_copartitioned(&stable_group(assignor, &["aab", payments]))?;
+        let text = report_text(&result);
+        assert_eq!((result.status(), result.compared.passed), (status, status.passed()), "{text}");
+        assert_eq!(text.contains("\nfix "), !fix.is_empty(), "{text}");
+        assert!(text.contains(fix), "{text}");
+        assert_eq!(text.starts_with("cannot tell"), status == Status::Unknown, "{text}");
+        assert_eq!(text.starts_with("orders and payments are co-"), status == Status::Passed);
+    }
+    Ok(())
+}
+
+#[test]
+fn a_group_without_a_known_assignment_never_passes_and_hides_no_fault() -> TestResult {
+    let together = stable_group("range", &["aab", "aab"]);
+    let mut groups = vec![
+        (GroupDescription::without_members("billing", GroupState::Empty), "is empty"),
+        (stable_group("range", &["aab"]), "does not read payments"),
+        (stable_group("range", &["aa-", "aa-"]), "has partition 2 of orders"),
+        (stable_group("range", &["aab", "a-b"]), "has partition 1 of payments"),
+    ];
+    for (state, reason) in UNSTABLE_STATES {
+        groups.push((GroupDescription { state, ..together.clone() }, reason));
+    }
+
+    for (group, reason) in groups {
+        let result = compare_copartitioned(&group)?;
+        assert_eq!(result.status(), Status::Unknown, "{reason}");
+        assert!(result.to_report("", 0).headline().contains(reason), "{}", report_text(&result));
+
+        let result = compare_topics(&[("murmur2", 3), ("crc32", 3)], &group)?;
+        assert_eq!(result.status(), Status::Failed, "{reason}");
+        assert!(result.to_report("", 0).headline().contains("are not co-partitioned"));
+        assert!(report_text(&result).contains(reason), "{}", report_text(&result));
+    }
+    Ok(())
+}
+
+#[test]
+fn different_partition_counts_are_not_blamed_on_the_subscriptions() -> TestResult {
+    let group = stable_group("range", &["ab", "aabb"]);
+    let text = report_text(&compare_topics(&[("murmur2", 2), ("murmur2", 4)], &group)?);
+    assert!(text.contains("while the partition counts differ") && !text.contains("subscribe"));
+    Ok(())
+}
+
+#[test]
+fn each_topic_is_checked_and_members_with_one_client_id_are_told_apart() -> TestResult {
+    let mut group = stable_group("range", &["aab", "aab", "aaa"]);
+    for (member, _) in &mut group.members {
+        (member.client_id, member.host) = ("rdkafka".into(), "/host".into());
+    }
+    let result = compare_topics(&[("murmur2", 3); 3], &group)?;
+    let verdicts: Vec<_> = result.group.comparisons.iter().map(|it| it.passed).collect();
+    assert_eq!((verdicts, result.status()), (vec![Some(true), Some(false)], Status::Failed));
+    assert!(report_text(&result).contains(
+        "partition 2 of orders goes to member-b at /host, but that of refunds to member-a at /host"
+    ));
+    Ok(())
+}
+
+#[test]
+fn the_committed_offset_is_past_a_record_only_if_it_is_greater() -> TestResult {
+    let group = stable_group("range", &["aaabbb"]);
+    for (last_offset, expected) in [(7, true), (8, false)] {
+        let find = find_with_group(&format!("user-3,5,2\nuser-3,5,{last_offset}\n"), &group)?;
+        let partitions = find.group.iter().flat_map(|group| &group.partitions);
+        assert_eq!(partitions.map(|it| it.is_past_key).collect::<Vec<_>>(), [Some(expected)]);
+        assert_eq!(find.status(), Status::Passed);
+    }
+    Ok(())
+}
+
+#[test]
+fn only_an_empty_group_has_no_consumer_for_a_key() -> TestResult {
+    let empty = GroupDescription::without_members("billing", GroupState::Empty);
+    let find = find_with_group("user-3,5,2\n", &empty)?;
+    assert_eq!(find.status(), Status::Passed);
+    assert!(report_text(&find).contains("no consumer"));
+
+    let mut groups = vec![
+        (stable_group("range", &["", "aaabbb"]), "does not read orders"),
+        (stable_group("range", &["aab---"]), "has partition 5 of orders"),
+    ];
+    for (state, reason) in UNSTABLE_STATES {
+        groups.push((GroupDescription { state, ..stable_group("range", &["aaabbb"]) }, reason));
+    }
+    for (group, reason) in groups {
+        let find = find_with_group("user-3,5,2\n", &group)?;
+        let text = report_text(&find);
+        assert_eq!(find.status(), Status::Unknown, "{text}");
+        assert!(text.contains(reason) && text.contains("cannot tell who reads it"), "{text}");
+        assert!(!text.contains("no consumer") && !text.contains("client-"), "{text}");
+        assert_eq!(find_with_group("user-3,0,2\n", &group)?.status(), Status::Failed);
+    }
+    Ok(())
+}
