@@ -24,8 +24,8 @@ use super::connection::{CONSUMER_OFFSETS_TOPIC, RequestError, UNKNOWN_TOPIC_MESS
 use super::consumer::Consumer;
 use super::error_buffer::ErrorBuffer;
 
-/// The pause before a request for offsets is retried.
-const RETRY_DELAY: Duration = Duration::from_millis(100);
+/// The pause before a request is retried.
+pub(super) const RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// The errors after which a request for offsets is retried. They occur because a new topic's
 /// leaders are known later than the topic itself, and because leaders change.

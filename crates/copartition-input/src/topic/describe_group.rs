@@ -1,7 +1,8 @@
 //! Sends the admin request `DescribeConsumerGroups`, which returns a group's coordinator, its
 //! members and their partitions. The request joins no group and changes nothing.
 
-use std::ffi::CString;
+use std::ffi::{CString, c_int};
+use std::thread::sleep;
 use std::time::Instant;
 
 use copartition_analysis::{GroupDescription, GroupMember, GroupState};
@@ -10,9 +11,16 @@ use rdkafka_sys::rd_kafka_consumer_group_state_t::*;
 use rdkafka_sys::rd_kafka_consumer_group_type_t::RD_KAFKA_CONSUMER_GROUP_TYPE_CONSUMER;
 use rdkafka_sys::rd_kafka_resp_err_t::*;
 
-use super::admin::AdminResponse;
-use super::client::{string_from_ptr, time_until};
+use super::admin::{AdminResponse, RETRY_DELAY};
+use super::client::{error_message, string_from_ptr, time_until};
 use super::consumer::Consumer;
+
+/// The errors of a coordinator that is starting or moving, after which the request is retried.
+const RETRIABLE_ERRORS: [librdkafka::rd_kafka_resp_err_t; 3] = [
+    RD_KAFKA_RESP_ERR_COORDINATOR_LOAD_IN_PROGRESS,
+    RD_KAFKA_RESP_ERR_COORDINATOR_NOT_AVAILABLE,
+    RD_KAFKA_RESP_ERR_NOT_COORDINATOR,
+];
 
 impl Consumer {
     /// Returns the broker id and the `host:port` address of a consumer group's coordinator.
@@ -53,9 +61,22 @@ impl Consumer {
         if self.lacks_offsets_topic(deadline)? {
             return Ok(GroupDescription::without_members(group, GroupState::Unknown));
         }
-        let response = self.request_group(group, deadline)?;
-        // SAFETY: the description must be live, and `response` owns it.
-        unsafe { read_group(response.only_group()?, group) }
+
+        loop {
+            let response = self.request_group(group, deadline)?;
+            // SAFETY: the description must be live, and `response` owns it.
+            let error = match unsafe { read_group(response.only_group()?, group) } {
+                Ok(description) => return Ok(description),
+                Err(error) => error,
+            };
+            if error == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED {
+                return Err("access is denied: --group needs Describe on the group".into());
+            }
+            if !RETRIABLE_ERRORS.contains(&error) || time_until(deadline) < 2 * RETRY_DELAY {
+                return Err(error_message(error as c_int));
+            }
+            sleep(RETRY_DELAY);
+        }
     }
 
     fn request_group(&self, group: &str, deadline: Instant) -> Result<AdminResponse, String> {
@@ -100,7 +121,8 @@ impl AdminResponse {
     }
 }
 
-/// Converts librdkafka's description of the group `name`, or returns the request's error.
+/// Converts librdkafka's description of the group `name`, or returns the request's error code.
+/// The error's text is of no use, because it is empty unless the broker has sent one.
 ///
 /// # Safety
 ///
@@ -108,7 +130,7 @@ impl AdminResponse {
 unsafe fn read_group(
     group: *const librdkafka::rd_kafka_ConsumerGroupDescription_t,
     name: &str,
-) -> Result<GroupDescription, String> {
+) -> Result<GroupDescription, librdkafka::rd_kafka_resp_err_t> {
     // SAFETY: each pointer must be live and not null. The caller guarantees that for `group`, all
     // other pointers point into it, the error is checked, and indices are below librdkafka's count.
     unsafe {
@@ -118,10 +140,7 @@ unsafe fn read_group(
                 RD_KAFKA_RESP_ERR_GROUP_ID_NOT_FOUND => GroupState::Unknown,
                 // librdkafka itself sets this error if the group's protocol type is not `consumer`.
                 RD_KAFKA_RESP_ERR__INVALID_ARG => GroupState::NotDescribed,
-                RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED => {
-                    return Err("access is denied: --group needs Describe on the group".into());
-                }
-                _ => return Err(string_from_ptr(librdkafka::rd_kafka_error_string(error))),
+                code => return Err(code),
             };
             return Ok(GroupDescription::without_members(name, state));
         }

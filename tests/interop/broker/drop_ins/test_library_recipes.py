@@ -10,6 +10,7 @@ import sys
 import uuid
 from collections import Counter
 from contextlib import ExitStack, closing
+from itertools import count
 
 import pytest
 from confluent_kafka import Consumer, ConsumerGroupState, Producer
@@ -54,8 +55,12 @@ def test_the_owner_is_the_consumer_that_receives_the_key(new_topic):
         assert {key: find_owner(key) for key in KEYS} == received
         assert set(received.values()) == set(names)
 
+        # On a new broker, only the coordinator of the running group is certain to be ready.
+        ready = copartition.group_partition(topic.name)
+        unknown = (f"{topic.name}-{number}" for number in count())
+        misspelled = next(it for it in unknown if copartition.group_partition(it) == ready)
         with pytest.raises(ValueError, match="does not exist"):
-            find_owner(KEYS[0], group=f"{topic.name}-misspelled")
+            find_owner(KEYS[0], group=misspelled)
         with pytest.raises(LookupError, match="no member"):
             find_owner(KEYS[0], name=new_topic(1).name)
         # The rebalance cannot finish, because the first two consumers are not polled.
