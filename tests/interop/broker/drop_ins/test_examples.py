@@ -70,6 +70,7 @@ def test_the_check_of_an_example_fails_for_other_keys(new_topic, client, keys, w
         timeout=SECONDS,
     )
     assert (done.returncode, done.stdout.count("-> partition")) == (1, 8), done.stderr
+    assert ("AssertionError" if client == "kafkajs" else "8 different keys") in done.stderr
 
 
 def check(program, topic):
