@@ -206,14 +206,14 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("java")
         .since("1.14.0")
         .default()
-        .checked("1.14.0"..="5.0.0")
-        .run("flink-connector-kafka 5.0.0-2.2"),
+        .checked("1.14.0"..="5.1.0")
+        .run("flink-connector-kafka 5.1.0-2.3"),
     Row::client("flink")
         .short_name("fixed")
         .setting(Setting::named("sink.partitioner").value("fixed"))
         .partitioner("flink:fixed")
-        .checked("1.5.0"..="5.0.0")
-        .run("flink-connector-kafka 5.0.0-2.2"),
+        .checked("1.5.0"..="5.1.0")
+        .run("flink-connector-kafka 5.1.0-2.3"),
     Row::client("flink")
         .setting(
             Setting::named("FlinkKafkaProducer")
@@ -2157,7 +2157,7 @@ pub(super) const ROWS: &[Row] = &[
         .default()
         .retired()
         .checked("3.0.0"..="3.4.4")
-        .run("no-kafka 3.4.3"),
+        .run("no-kafka 3.4.4"),
     Row::client("no-kafka")
         .short_name("hash_crc32")
         .setting(
@@ -2168,8 +2168,8 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("no-kafka:hash_crc32")
         .since("3.0.1")
         .retired()
-        .checked("3.0.1"..="3.4.3")
-        .run("no-kafka 3.4.3"),
+        .checked("3.0.1"..="3.4.4")
+        .run("no-kafka 3.4.4"),
     Row::client("no-kafka")
         .setting(Setting::described("a partition in each message"))
         .partitioner("brod")
