@@ -468,7 +468,13 @@ impl Settings {
             return (headline, Severity::Failure);
         }
 
-        let versions = format_since_version(self.since.filter(|_| self.version.is_none()));
+        // A short version such as `1` can include releases that lack the setting.
+        let is_relevant = |since: &&str| {
+            self.version
+                .as_ref()
+                .is_none_or(|named| copartition::version::order(since, named).is_gt())
+        };
+        let versions = format_since_version(self.since.filter(is_relevant));
         let headline = if self.is_set_already {
             format!("{name}{versions} matches {target} already: no change is needed")
         } else if is_in_use {

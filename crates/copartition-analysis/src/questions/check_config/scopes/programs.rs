@@ -118,7 +118,9 @@ fn resolve_references<'a>(
     let mut referenced_roots = Vec::new();
     for (setting, usage) in structure.file.iter().zip(usages) {
         let Some(reference) = ResourceReference::parse(setting) else { continue };
-        let target = programs.iter().find(|rooted| structure.is_target(rooted.root, &reference));
+        let target = structure
+            .find_target(&reference)
+            .and_then(|root| programs.iter().find(|rooted| rooted.root == root));
         let Some(target) = target else {
             usage.reference =
                 (reference.import == Import::AllVariables).then_some(Reference::Variables);
@@ -132,11 +134,12 @@ fn resolve_references<'a>(
         }
 
         // A volume is declared by the pod, so it applies to every container under that root.
+        // The target imports nothing itself, so its indexes are in ascending order.
         let imported = target.program.setting_indexes.clone();
         let (referrer_root, _) = structure.find_root(&setting.path);
         for RootedProgram { root, program } in programs.iter_mut() {
             if program.is_service && root.starts_with(referrer_root) {
-                program.setting_indexes.retain(|index| !imported.contains(index));
+                program.setting_indexes.retain(|index| imported.binary_search(index).is_err());
                 program.setting_indexes.splice(..0, imported.iter().copied());
             }
         }
@@ -254,14 +257,13 @@ impl<'a> FileStructure<'a> {
         enclosing.max_by_key(|resource| resource.root.len())
     }
 
-    /// Returns whether the resource at `root` is the one that `reference` names. Only the end of
-    /// the kind must match, so a reference to a Secret also finds a SealedSecret.
-    fn is_target(&self, root: &[PathSegment], reference: &ResourceReference<'_>) -> bool {
-        self.resources.iter().any(|resource| {
-            resource.root == root
-                && resource.kind.ends_with(reference.kind)
-                && resource.name == reference.name
-        })
+    /// Returns the root of the resource that `reference` names. Only the end of the kind must
+    /// match, so a reference to a Secret also finds a SealedSecret.
+    fn find_target(&self, reference: &ResourceReference<'_>) -> Option<&'a [PathSegment]> {
+        let is_target = |resource: &&KubernetesResource<'_>| {
+            resource.name == reference.name && resource.kind.ends_with(reference.kind)
+        };
+        self.resources.iter().find(is_target).map(|resource| resource.root)
     }
 
     /// Returns the root of the program that contains `path`, and whether that program is a service.
