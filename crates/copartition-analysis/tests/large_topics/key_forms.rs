@@ -336,7 +336,9 @@ fn the_checks_compare_the_same_keys_if_the_first_have_two_forms() -> TestResult 
 
 #[test]
 fn keys_of_one_form_are_still_sampled() -> TestResult {
-    for form in [TEXT, LONG, INT, JSON, UUID, UUID_BYTES, AVRO] {
+    let random_int: Serializer = |id| INT(id.wrapping_mul(0x9e37_79b9));
+    let random_long: Serializer = |id| LONG(id.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+    for form in [TEXT, LONG, INT, JSON, UUID, UUID_BYTES, AVRO, random_int, random_long] {
         let topic = write_keys((FIRST_ID..).take(ABOVE_KEY_LIMIT.keys).map(form));
         let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
         assert!(identified.record_counts.sampled, "{}", form(FIRST_ID).escape_ascii());

@@ -201,8 +201,8 @@ fn check_config_rejects_too_many_producers_or_settings() {
     assert!(check((0..400).map(producer).collect()).is_err());
 
     let setting = |id| format!("app.option{id}=1");
-    assert!(check((0..1000).map(setting).collect()).is_ok());
-    assert!(check((0..2000).map(setting).collect()).is_err());
+    assert!(check((0..10_000).map(setting).collect()).is_ok());
+    assert!(check((0..10_001).map(setting).collect()).is_err());
 }
 
 #[test]

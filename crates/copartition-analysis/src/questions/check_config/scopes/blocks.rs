@@ -20,7 +20,6 @@
 //! ```
 
 use super::evidence::{BlockMarker, Marker, SettingEvidence};
-use super::role::Role;
 
 /// The blocks of one program (such as a Compose service) with one profile (such as Spring Boot's
 /// `prod`). The first block is the **root**: the program itself.
@@ -132,15 +131,10 @@ impl<'a> Blocks<'a> {
         })
     }
 
-    /// Returns whether the setting with this `evidence` applies to `producer`. A setting with
-    /// a role other than `Role::Producer`, such as that of a consumer, never applies.
-    pub(super) fn reaches(&self, evidence: &SettingEvidence, producer: &Block<'_>) -> bool {
-        if evidence.role != Role::Producer {
-            return false;
-        }
+    /// Returns the innermost block that contains the setting with this `evidence`.
+    pub(super) fn find_innermost(&self, evidence: &SettingEvidence) -> Option<&Block<'a>> {
         let enclosing = self.blocks.iter().filter(|block| block.contains(evidence));
-        let innermost = enclosing.max_by_key(|block| block.path.len());
-        evidence.is_shared || innermost.is_some_and(|block| producer.inherits_from(block))
+        enclosing.max_by_key(|block| block.path.len())
     }
 }
 
@@ -188,7 +182,7 @@ impl<'a> Block<'a> {
     }
 
     /// Returns whether the settings of `outer` apply to this block.
-    fn inherits_from(&self, outer: &Block<'_>) -> bool {
+    pub(super) fn inherits_from(&self, outer: &Block<'_>) -> bool {
         if self.path == outer.path {
             return true;
         }

@@ -178,7 +178,8 @@ impl<'a> ProducerFinder<'a> {
         profiles
     }
 
-    /// Returns the producers that `program` has when it starts with `profile`.
+    /// Returns the producers that `program` has when it starts with `profile`. It stops at the
+    /// first one above [`MAX_PRODUCERS`].
     fn find_producers(&self, program: &Program, profile: Option<&str>) -> Vec<Producer> {
         let mut entries = self.all_entries(program);
         entries.retain(|AnalyzedEntry { entry, .. }| {
@@ -192,15 +193,22 @@ impl<'a> ProducerFinder<'a> {
         });
 
         let blocks = Blocks::find(entries.iter().map(|analyzed| &analyzed.evidence));
+        // A setting with another role, such as that of a consumer, reaches no producer.
+        let relevant: Vec<_> = entries
+            .iter()
+            .filter(|it| it.evidence.is_relevant && it.evidence.role == Role::Producer)
+            .map(|analyzed| (analyzed, blocks.find_innermost(&analyzed.evidence)))
+            .collect();
+
         let mut producers = Vec::new();
-        for block in blocks.producers() {
+        for block in blocks.producers().take(MAX_PRODUCERS + 1) {
             let mut producer = Producer {
                 name: describe_producer(program, profile, block),
                 setting_indexes: Vec::new(),
                 doubtful_indexes: Vec::new(),
             };
-            for AnalyzedEntry { index, evidence, .. } in &entries {
-                if evidence.is_relevant && blocks.reaches(evidence, block) {
+            for (AnalyzedEntry { index, evidence, .. }, owner) in &relevant {
+                if evidence.is_shared || owner.is_some_and(|owner| block.inherits_from(owner)) {
                     producer.setting_indexes.push(*index);
                     if block.is_doubtful && !evidence.is_shared {
                         producer.doubtful_indexes.push(*index);
