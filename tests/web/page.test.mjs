@@ -387,7 +387,13 @@ test('a button says so if the browser does not let it copy', async () => {
 
 test('the plan is shown if several partitioners explain the records', async () => {
   const page = await open()
-  await paste(page, [...realPartitions('java', 'java', 16)].slice(0, 200).filter(([key]) => /^[\w-]+$/.test(key)).join('\n'))
+  await paste(
+    page,
+    [...realPartitions('java', 'java', 16)]
+      .slice(0, 200)
+      .filter(([key]) => /^[\w-]+$/.test(key))
+      .join('\n'),
+  )
   await fill(page, { 'topic-partitions': 16, to: 24 })
   assert.match(await page.textContent('#plan'), /cannot tell which partitioner.*platformatic/s)
 })

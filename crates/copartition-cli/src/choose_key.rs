@@ -92,6 +92,13 @@ pub(crate) fn run(args: &ChooseKeyArgs, output: &mut Output) -> CliResult {
         arguments.push(format!("-P {}", shell_quote(result.partitioner)));
     }
     arguments.extend(file_args.to_cli_arguments(args.report.display.redact));
+    // Numbers were counted as text, which `spread` does not assume for a column of Parquet.
+    let find_format = |file: &OsString| {
+        args.input.or_else(|| InputFormat::from_file_name(&file.to_string_lossy()))
+    };
+    if args.files.iter().any(|file| find_format(file) == Some(InputFormat::Parquet)) {
+        arguments.push("--key-format utf8".into());
+    }
     let arguments = arguments.join(" ");
 
     let make_report =

@@ -616,13 +616,16 @@ const FILES_WITH_IMPORTS: [(&str, &str); 10] = [
 /// Returns the argument that a finding advises for another source without a partitioner.
 fn advised_argument(checked: &CheckedConfig) -> &str {
     let mut hints = checked.settings.iter().filter_map(|it| it.text.split_once("none, pass "));
-    hints.next().unwrap().1.trim_matches('\'')
+    let argument = hints.next().unwrap().1;
+    // Without `--`, the CLI would take an argument that starts with a hyphen for an option.
+    assert!(!argument.starts_with("'-"), "{argument}");
+    argument.trim_start_matches("-- ").trim_matches('\'')
 }
 
 #[test]
 fn a_source_that_is_not_read_does_not_pass_until_an_argument_decides() {
     for (name, text) in FILES_WITH_IMPORTS {
-        for client in ["spring-kafka", "java"] {
+        for client in ["spring-kafka", "java", "java@2.4"] {
             let checked = check(client, name, text, &[]);
             assert_eq!(checked.passed, None, "{text}");
             let decided = check(client, name, text, &[advised_argument(&checked)]);

@@ -2,6 +2,7 @@
 
 #![cfg(unix)]
 
+use std::error::Error;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 use std::{env, fs};
@@ -10,7 +11,7 @@ use snapbox::cmd::{Command, cargo_bin};
 
 #[test]
 #[ignore = "installs two versions of kafkajs"]
-fn only_a_release_that_gave_the_same_answers_passes() {
+fn only_a_release_that_gave_the_same_answers_passes() -> Result<(), Box<dyn Error>> {
     let cases = [
         ("echo 2.2.4", 0, "2.2.4 | same partitions"),
         ("echo 1.16.0", 1, "1.16.0 | **different partitions**"),
@@ -18,16 +19,16 @@ fn only_a_release_that_gave_the_same_answers_passes() {
         ("false", 1, "unknown | could not be installed or run"),
     ];
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("latest-releases");
-    fs::create_dir_all(&directory).unwrap();
-    let path = format!("{}:{}", directory.display(), env::var("PATH").unwrap());
+    fs::create_dir_all(&directory)?;
+    let path = format!("{}:{}", directory.display(), env::var("PATH")?);
 
     for (view, status, result) in cases {
         let npm = format!(
             "#!/bin/sh\ncase $* in\nview*) {view} ;;\n*-missing*) exit 1 ;;\n\
              *) PATH=${{PATH#*:}} exec npm \"$@\" ;;\nesac\n"
         );
-        fs::write(directory.join("npm"), npm).unwrap();
-        fs::set_permissions(directory.join("npm"), fs::Permissions::from_mode(0o755)).unwrap();
+        fs::write(directory.join("npm"), npm)?;
+        fs::set_permissions(directory.join("npm"), fs::Permissions::from_mode(0o755))?;
 
         Command::new(cargo_bin!("xtask"))
             .args(["oracle", "--latest", "kafkajs@2"])
@@ -36,4 +37,5 @@ fn only_a_release_that_gave_the_same_answers_passes() {
             .code(status)
             .stdout_eq(format!("...\n| kafkajs | node | 2.2.4 | {result} |\n"));
     }
+    Ok(())
 }

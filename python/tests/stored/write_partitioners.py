@@ -13,7 +13,11 @@ from types import SimpleNamespace
 import copartition
 from copartition import aiokafka, kafka_python
 
-KEYS = [b"a key that is longer than a window", b"user-3:order-1-of-many", "clé-à-molette-ü".encode()]
+KEYS = [
+    b"a key that is longer than a window",
+    b"user-3:order-1-of-many",
+    "clé-à-molette-ü".encode(),
+]
 CLUSTER = SimpleNamespace(partitions_for_topic=lambda topic: set(range(1000)))
 
 

@@ -317,20 +317,19 @@ const ABOVE_KEY_LIMIT: Scale = Scale { keys: 21_000, key_memory: None };
 #[test]
 fn the_checks_compare_the_same_keys_if_the_first_have_two_forms() -> TestResult {
     let ids = || (FIRST_ID..).take(ABOVE_KEY_LIMIT.keys);
-    // These ids are so long that they cannot be equal by chance.
-    let ids = || ids().map(|id| id * 1_000_003);
-    let keys = ids().map(|id| if id % 2 == 0 { AVRO(id) } else { AVRO_WITH_REGION(id) });
-    let duplicates = ids().filter(|id| id % 2 == 0).take(100).map(AVRO_WITH_REGION);
-    let topic = write_keys(keys.chain(duplicates));
+    // The payload is an Avro string of 36 bytes, which two types do not share by chance.
+    let key = |schema: u64, id| [&[0, 0, 0, 0, 7 + schema as u8, 72], &UUID(id)[..]].concat();
+    let duplicates = ids().take(100).map(|id| key(1 - id % 2, id));
+    let topic = write_keys(ids().map(|id| key(id % 2, id)).chain(duplicates));
 
     let split_keys = ABOVE_KEY_LIMIT.split_keys(&topic)?;
-    assert_ne!(split_keys.status(), Status::Passed);
     let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
-    assert_eq!(identified.status(), split_keys.status());
-    let expected = &split_keys.totals.ids_in_two_forms;
-    assert_eq!(expected.first().map(|found| found.ids), Some(100));
-    assert_eq!(&identified.ids_in_two_forms, expected);
-    assert_eq!(&ABOVE_KEY_LIMIT.verify(&topic)?.ids_in_two_forms, expected);
+    let verified = ABOVE_KEY_LIMIT.verify(&topic)?;
+    assert_eq!([split_keys.status(), identified.status()], [Status::Failed; 2]);
+    assert_ne!(verified.status(), Status::Passed);
+    for report in [report_text(&identified), report_text(&split_keys), report_text(&verified)] {
+        assert!(report.contains("100 ids") && !report.contains("about 100"), "{report}");
+    }
     Ok(())
 }
 
@@ -359,7 +358,7 @@ fn each_doubt_about_many_schemas_names_a_step_that_ends_it() -> TestResult {
         assert_eq!(ABOVE_KEY_LIMIT.verify(&topic)?.status(), Status::Passed, "{schemas}");
         let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
         if schemas == 70 {
-            names(report_text(&identified), "or only the partitions, with verify");
+            names(report_text(&identified), "verify checks only the partitions");
         } else {
             assert_eq!(identified.status(), Status::Passed);
         }

@@ -20,7 +20,8 @@ pub(super) fn includes(name: &ClientName<'_>) -> bool {
 pub(super) fn refuse(name: &str) -> Result<(), Error> {
     let parsed = ClientName::parse(split_key_part(name).0);
     if includes(&parsed) {
-        return Err(Error::unknown_name(ErrorId::UnknownPartitioner, name, &hint(parsed.client)));
+        let reason = format!("because {}", hint(parsed.client));
+        return Err(Error::unknown_name(ErrorId::UnknownPartitioner, name, &reason));
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 import io.github.copartition.Copartition;
 import io.github.copartition.CopartitionException;
 import io.github.copartition.Partitioner;
+
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
@@ -8,8 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Serializes every partitioner, each with its partition for one key or its error's code. Run it with
- * the jar of the release whose bytes are to be kept: {@code java -cp JAR WritePartitioners.java FILE}.
+ * Serializes every partitioner, each with its partition for one key or its error's code. Run it
+ * with the jar of the release whose bytes are to be kept: {@code java -cp JAR
+ * WritePartitioners.java FILE}.
  */
 final class WritePartitioners {
     public static void main(String[] arguments) throws IOException {

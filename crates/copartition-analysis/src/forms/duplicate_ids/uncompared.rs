@@ -38,8 +38,8 @@ impl UncomparedForms {
             "Raise --key-memory"
         } else {
             // All keys are stored, so the forms themselves are too many.
-            "Check a period with fewer schemas, with --since and --until, or only the partitions, \
-             with verify"
+            "Check a period with fewer schemas, with --since and --until. For all records, verify \
+             checks only the partitions"
         }
     }
 

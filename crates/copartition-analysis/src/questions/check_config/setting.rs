@@ -253,7 +253,8 @@ impl<'a> Setting<'a> {
         if let Some(prefix) = self.prefix_before(known_name) {
             return prefix;
         }
-        if known_name.is_empty() {
+        // An argument can repeat a row's text, such as `partitioner.class unset (DefaultPartitioner)`.
+        if known_name.is_empty() || self.name.starts_with(&format_unset(known_name)) {
             return "";
         }
         let (parent, _) = split_last_level(&self.normalized_name);

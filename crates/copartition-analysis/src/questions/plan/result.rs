@@ -31,6 +31,11 @@ impl Plan {
     pub fn needs_more_memory(&self) -> bool {
         self.totals.counted.as_ref().is_some_and(|counts| counts.sampled)
     }
+
+    /// Names the other partitioners that fit the records, for a format that has no place for them.
+    pub fn other_partitioners_note(&self) -> Option<String> {
+        self.totals.other_partitioners_fact().map(|(_, text)| text)
+    }
 }
 
 /// The summary of a plan: what is expected to move, and what was counted in the input.
