@@ -936,7 +936,7 @@ fn read_topic(
 
 #[test]
 fn a_plan_passes_only_if_no_other_default_would_move_the_keys_elsewhere() -> TestResult {
-    let cases: [(&[(&str, u32)], usize, u32, Option<&str>); 11] = [
+    let cases: [(&[_], _, _, _); 11] = [
         (&[("platformatic", 8)], 500, 12, Some("platformatic")),
         (&[("java", 8)], 500, 12, Some("platformatic")),
         (&[("java", 4), ("java", 8)], 500, 12, Some("platformatic")),

@@ -775,7 +775,11 @@ def clients() -> list[ClientInfo]:
     >>> [row.setting for row in copartition.clients() if row.client == 'kafka-python']
     [None, 'sticky', 'hashed']
     """
-def settings(client: str, like: str) -> Settings: ...
+def settings(client: str, like: str) -> Settings:
+    """Rebuilds a pickled `Settings`, even if `copartition.settings` now refuses one of its names.
+
+    The pickles of 0.3.0 and earlier call this function by its name.
+    """
 def find_settings(client: str, like: str) -> Settings:
     """Finds the setting that makes a client match a partitioner.
 

@@ -116,9 +116,9 @@ mod tests {
     #[test]
     fn the_newest_stable_version_is_chosen_by_its_numbers() {
         let newest = |all: &str| newest_stable(all.split(' ').map(String::from).collect());
-        assert_eq!(newest("5.10.0 5.9.1 5.11.0-M1 6.0.0-RC1").unwrap(), "5.10.0");
-        assert_eq!(newest("3.8.0.Final 3.9.0.CR1 3.8.1.Final").unwrap(), "3.8.1.Final");
-        assert_eq!(newest("5.0.0-2.2 5.0.0-2.1 4.0.1-2.0").unwrap(), "5.0.0-2.2");
+        assert_eq!(newest("5.10.0 5.9.1 5.11.0-M1 6.0.0-RC1").as_deref(), Some("5.10.0"));
+        assert_eq!(newest("3.8.0.Final 3.9.0.CR1 3.8.1.Final").as_deref(), Some("3.8.1.Final"));
+        assert_eq!(newest("5.0.0-2.2 5.0.0-2.1 4.0.1-2.0").as_deref(), Some("5.0.0-2.2"));
         assert_eq!(newest("1.0-SNAPSHOT"), None);
     }
 
