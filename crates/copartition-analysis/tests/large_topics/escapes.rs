@@ -51,7 +51,8 @@ pub(super) fn ids_in_two_forms_are_counted(scale: Scale) -> TestResult {
     let identified = scale.identify(&topic)?;
     let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
     assert!(found.ids.abs_diff(count) < max_error(scale, count), "{} of {count}", found.ids);
-    assert_eq!(found.estimated, identified.record_counts.sampled);
+    // The count is exact if all keys are stored, and are few enough for the index of ids.
+    assert_eq!(found.estimated, identified.record_counts.sampled || scale.keys > 100_000);
     assert!(found.estimated || found.ids == count, "{} of {count}", found.ids);
     assert_eq!(advised_form(&identified).as_deref(), Some("as text in quotes"));
     Ok(())
