@@ -87,12 +87,13 @@ def test_new_pickles_are_rebuilt_by_a_function_that_can_migrate_them(writer: Any
         assert writer["describe"](pickle.loads(pickled)) == writer["describe"](value)
 
 
-def test_new_pickles_follow_a_rename() -> None:
+def test_new_pickles_follow_a_rename(writer: Any) -> None:
+    topics = {"orders": f"{SPRING}@5.0"} if writer["HAS_TOPICS"] else None
     for value in (
         copartition.Partitioner(f"{SPRING}@5.0", 12),
         copartition.settings("java", f"{SPRING}@5.0"),
         aiokafka.partitioner(f"{SPRING}@5.0"),
-        kafka_python.partitioner("java", topics={"orders": f"{SPRING}@5.0"}),
+        kafka_python.partitioner(f"{SPRING}@5.0", topics=topics),
     ):
         assert pickle.loads(pickle.dumps(value, 0).replace(b"@5.0", b"")) == value
 
@@ -115,7 +116,9 @@ def test_old_settings_for_spring_open_and_new_ones_are_refused(name: str) -> Non
     assert as_client.written == copartition.settings(f"{SPRING}@5.1", "java").written
 
 
-def test_the_unpickler_of_the_changelog_restores_the_old_partitioners_for_spring() -> None:
+def test_the_unpickler_of_the_changelog_restores_the_old_partitioners_for_spring(
+    writer: Any,
+) -> None:
     changelog = (Path(__file__).parents[2] / "CHANGELOG.md").read_text("utf-8")
     (code,) = re.findall(r"```python\n(import pickle\n.*?)```", changelog, re.DOTALL)
     names: dict[str, Any] = {}
@@ -128,10 +131,10 @@ def test_the_unpickler_of_the_changelog_restores_the_old_partitioners_for_spring
         call("copartition.kafka_python Partitioner", SPRING, "client"): (
             kafka_python.partitioner(renamed)
         ),
-        call("copartition.kafka_python _PerTopicPartitioner", "java", "client", {"a": SPRING}): (
-            kafka_python.partitioner("java", topics={"a": renamed})
-        ),
     }
+    if writer["HAS_TOPICS"]:
+        old = call("copartition.kafka_python _PerTopicPartitioner", "java", "client", {"a": SPRING})
+        cases[old] = kafka_python.partitioner("java", topics={"a": renamed})
     for pickled, expected in cases.items():
         with pytest.raises(copartition.Error, match="ambiguous"):
             pickle.loads(pickled)

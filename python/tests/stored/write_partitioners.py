@@ -6,9 +6,10 @@ Run it with the release whose pickles are to be kept.
 import gzip
 import pickle
 from contextlib import suppress
-from functools import partial
+from importlib.metadata import version
 from pathlib import Path
 from types import SimpleNamespace
+from typing import Any
 
 import copartition
 from copartition import aiokafka, kafka_python
@@ -19,9 +20,11 @@ KEYS = [
     "clé-à-molette-ü".encode(),
 ]
 CLUSTER = SimpleNamespace(partitions_for_topic=lambda topic: set(range(1000)))
+# kafka-python 2 does not pass the topic to its partitioner.
+HAS_TOPICS = not version("kafka-python").startswith("2.")
 
 
-def describe(value):
+def describe(value: Any) -> Any:
     """Returns the partitions of a partitioner, or the identity of any other object."""
     if isinstance(value, copartition.Settings):
         return value.client, value.version, value.like, value.written, value.drop_in
@@ -39,17 +42,18 @@ def describe(value):
         return error.code
 
 
-def create_all():
-    objects = [*copartition.partitioners(), *copartition.clients()]
+def create_all() -> list[Any]:
+    objects: list[Any] = [*copartition.partitioners(), *copartition.clients()]
     for name in (info.name for info in copartition.partitioners()):
         objects += [copartition.Partitioner(name, 1000), copartition.settings("java", name)]
-        for create in (
-            partial(aiokafka.partitioner, name, unassigned="error"),
-            partial(kafka_python.partitioner, name, unassigned="error"),
-            partial(kafka_python.partitioner, "java", unassigned="error", topics={"orders": name}),
-        ):
+        with suppress(copartition.Error):
+            objects.append(aiokafka.partitioner(name, unassigned="error"))
+        with suppress(copartition.Error):
+            objects.append(kafka_python.partitioner(name, unassigned="error"))
+        if HAS_TOPICS:
             with suppress(copartition.Error):
-                objects.append(create())
+                topics = {"orders": name}
+                objects.append(kafka_python.partitioner("java", unassigned="error", topics=topics))
     for name in ("confluent-kafka@4.4", "Confluent.Kafka@4.4", "confluent-kafka-javascript@2.0"):
         with suppress(copartition.Error):
             objects += [copartition.settings(name, "java"), copartition.settings("java", name)]

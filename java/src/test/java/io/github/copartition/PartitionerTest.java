@@ -105,7 +105,7 @@ final class PartitionerTest {
         try (var in = new ObjectInputStream(new FileInputStream("src/test/stored/0.3.0.ser"))) {
             stored = (Map<?, ?>) in.readObject();
         }
-        assertEquals(167, stored.size());
+        assertEquals(168, stored.size());
         for (Map.Entry<?, ?> entry : stored.entrySet()) {
             Partitioner read = (Partitioner) entry.getKey();
             String result;
