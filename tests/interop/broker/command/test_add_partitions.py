@@ -120,9 +120,10 @@ def test_a_consumer_that_kept_running_reads_everything_after_the_last_steps(brok
         wait_for(KEYS)
 
 
-def printed_check(shop, topic, *options):
+def printed_check(shop, topic, *options, exits=0):
     """Returns the command of the last step that `plan` prints for a change in place."""
-    report = staged.run("plan", "-b", shop.servers, "-t", topic, "--details", *options).stdout
+    arguments = ("plan", "-b", shop.servers, "-t", topic, "--details", *options)
+    report = staged.run(*arguments, exits=exits).stdout
     steps = report.partition("Any other topic\n")[2].partition("\n\n")[0]
     return steps.splitlines()[-1].strip().removeprefix("copartition ")
 
@@ -164,7 +165,7 @@ def test_the_last_step_asks_for_a_partitioner_that_the_records_do_not_show(broke
     shop, topic = Shop(broker.bootstrap_servers), f"checked-{uuid.uuid4().hex}"
     shop.create(topic, partitions=1)
     shop.send(topic, KEYS, LIBRDKAFKA, more=lambda _: {"timestamp": int(time.time() - 3600) * 1000})
-    check = printed_check(shop, topic, "--to", NEW_COUNT)
+    check = printed_check(shop, topic, "--to", NEW_COUNT, exits=3)
 
     shop.grow(topic, NEW_COUNT)
     started = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")

@@ -248,7 +248,10 @@ def test_nothing_is_missed_while_the_broker_restarts(own, own_admin):
     readable = f'copartition_readable{{topic="{topic.name}"}}'
     with watching(own, "-t", topic.name) as watch:
         watch.wait_for(readable, 1)
-        producer = KafkaProducer(bootstrap_servers=own.bootstrap_servers, retries=1000)
+        # By default, the producer waits up to 30 seconds before it connects again.
+        producer = KafkaProducer(
+            bootstrap_servers=own.bootstrap_servers, retries=1000, reconnect_backoff_max_ms=1000
+        )
         for n in range(3000):
             producer.send(topic.name, key=b"%d" % n, value=b"0")
             if n == 1000:
@@ -258,6 +261,7 @@ def test_nothing_is_missed_while_the_broker_restarts(own, own_admin):
                     watch.wait_for(readable.replace("readable", "unread_records"), None)
                 finally:
                     own.start(1)
+                wait_until(lambda: kafka_broker.cluster_at(own.port))
             if n % 100 == 99:
                 producer.flush(timeout=SECONDS)
         producer.flush(timeout=SECONDS)
