@@ -19,12 +19,19 @@
 //! cache: {partitioner: murmur2}
 //! ```
 
+use std::collections::BTreeMap;
+
+use hashbrown::HashSet;
+
 use super::evidence::{BlockMarker, Marker, SettingEvidence};
 
 /// The blocks of one program (such as a Compose service) with one profile (such as Spring Boot's
 /// `prod`). The first block is the **root**: the program itself.
 pub(super) struct Blocks<'a> {
     blocks: Vec<Block<'a>>,
+    /// The index in `blocks` of each block, by its path's length and its path. The length comes
+    /// first, so that looking up every prefix of a long name compares few levels.
+    indexes: BTreeMap<(usize, &'a [String]), usize>,
 }
 
 /// A group of settings that may configure a Kafka client.
@@ -43,7 +50,8 @@ impl<'a> Blocks<'a> {
     /// Finds the blocks from the evidence of all settings of one program and profile.
     pub(super) fn find(settings: impl Iterator<Item = &'a SettingEvidence> + Clone) -> Self {
         // The root has an empty name, an empty path and, so far, no markers.
-        let mut found = Self { blocks: vec![Block::new("", &[], Vec::new())] };
+        let root = Block::new("", &[]);
+        let mut found = Self { indexes: BTreeMap::from([(root.key(), 0)]), blocks: vec![root] };
         for marked in settings.clone().flat_map(|evidence| &evidence.markers) {
             if marked.marker != Marker::NamedProducer {
                 found.add_marker(marked);
@@ -61,9 +69,12 @@ impl<'a> Blocks<'a> {
     /// Adds a marker to its block, and creates that block if it is new.
     fn add_marker(&mut self, marked: &'a BlockMarker) {
         let BlockMarker { marker, block_path, block_name } = marked;
-        match self.blocks.iter_mut().find(|block| block.path == block_path) {
-            Some(block) => block.markers.push(*marker),
-            None => self.blocks.push(Block::new(block_name, block_path, vec![*marker])),
+        let index = *self.indexes.entry((block_path.len(), block_path)).or_insert_with(|| {
+            self.blocks.push(Block::new(block_name, block_path));
+            self.blocks.len() - 1
+        });
+        if let Some(block) = self.blocks.get_mut(index) {
+            block.add_marker(*marker);
         }
     }
 
@@ -94,7 +105,7 @@ impl<'a> Blocks<'a> {
             return;
         }
 
-        let producer_parents: Vec<_> = self
+        let producer_parents: HashSet<_> = self
             .blocks
             .iter()
             .filter(|block| block.has_marker(Marker::Weak) && block.has_producer_setting())
@@ -102,23 +113,24 @@ impl<'a> Blocks<'a> {
             .collect();
         self.blocks.retain(|block| {
             let is_beside_producer =
-                block.parent_path().is_some_and(|parent| producer_parents.contains(&parent));
+                block.parent_path().is_some_and(|parent| producer_parents.contains(parent));
             let has_strong_marker = block.markers.iter().any(|marker| *marker != Marker::Weak);
             block.is_root() || is_beside_producer || has_strong_marker
         });
+        self.indexes = self.blocks.iter().map(Block::key).zip(0..).collect();
     }
 
     /// Adds a setting's [`Marker::NamedProducer`], but only to the innermost block that contains
     /// the setting. A level such as `producer` that only holds other blocks is not a producer.
     fn add_named_producer_marker(&mut self, evidence: &SettingEvidence) {
-        let enclosing = self.blocks.iter_mut().filter(|block| block.contains(evidence));
-        let Some(innermost) = enclosing.max_by_key(|block| block.path.len()) else { return };
+        let index = self.enclosing_indexes(&evidence.path).next();
+        let Some(innermost) = index.and_then(|index| self.blocks.get_mut(index)) else { return };
 
         let is_named_producer = evidence.markers.iter().any(|marked| {
             marked.marker == Marker::NamedProducer && marked.block_path == innermost.path
         });
         if is_named_producer {
-            innermost.markers.push(Marker::NamedProducer);
+            innermost.add_marker(Marker::NamedProducer);
         }
     }
 
@@ -126,30 +138,47 @@ impl<'a> Blocks<'a> {
     /// inherits from.
     pub(super) fn producers(&self) -> impl Iterator<Item = &Block<'a>> {
         let candidates = || self.blocks.iter().filter(|block| !block.is_consumer());
-        candidates().filter(move |block| {
-            !candidates().any(|inner| inner.path != block.path && inner.inherits_from(block))
-        })
+        let mut inherited_paths = HashSet::new();
+        for inner in candidates() {
+            let outer_blocks = self.enclosing_indexes(inner.path).skip(1);
+            let inherited = outer_blocks
+                .filter_map(|index| self.blocks.get(index))
+                .filter(|outer| inner.inherits_from(outer));
+            inherited_paths.extend(inherited.map(|outer| outer.path));
+        }
+        candidates().filter(move |block| !inherited_paths.contains(block.path))
     }
 
     /// Returns the innermost block that contains the setting with this `evidence`.
     pub(super) fn find_innermost(&self, evidence: &SettingEvidence) -> Option<&Block<'a>> {
-        let enclosing = self.blocks.iter().filter(|block| block.contains(evidence));
-        enclosing.max_by_key(|block| block.path.len())
+        self.blocks.get(self.enclosing_indexes(&evidence.path).next()?)
+    }
+
+    /// Returns the indexes of the blocks whose paths `path` starts with, the innermost first.
+    fn enclosing_indexes(&self, path: &[String]) -> impl Iterator<Item = usize> {
+        let lengths = (0..=path.len()).rev();
+        lengths.filter_map(|length| self.indexes.get(&(length, path.get(..length)?)).copied())
     }
 }
 
 impl<'a> Block<'a> {
-    const fn new(name: &'a str, path: &'a [String], markers: Vec<Marker>) -> Self {
-        Self { name, path, markers, is_doubtful: false }
+    const fn new(name: &'a str, path: &'a [String]) -> Self {
+        Self { name, path, markers: Vec::new(), is_doubtful: false }
+    }
+
+    /// Returns the block's key in [`Blocks::indexes`].
+    const fn key(&self) -> (usize, &'a [String]) {
+        (self.path.len(), self.path)
     }
 
     const fn is_root(&self) -> bool {
         self.path.is_empty()
     }
 
-    /// Returns whether the setting with this `evidence` is in this block or in one inside it.
-    fn contains(&self, evidence: &SettingEvidence) -> bool {
-        evidence.path.starts_with(self.path)
+    fn add_marker(&mut self, marker: Marker) {
+        if !self.has_marker(marker) {
+            self.markers.push(marker);
+        }
     }
 
     fn has_marker(&self, marker: Marker) -> bool {
