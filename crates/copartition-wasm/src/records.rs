@@ -35,7 +35,7 @@ pub(crate) struct TopicAnalysis<R> {
     pub(crate) notes: Vec<String>,
     /// How much of the topic the records cover.
     pub(crate) coverage: Coverage,
-    /// Whether each line of a file was taken for a key, which is possible for any text.
+    /// Whether the file was read as one key per line. Any text file can be read that way.
     pub(crate) is_plain_text_file: bool,
 }
 

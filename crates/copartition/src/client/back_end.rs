@@ -71,10 +71,12 @@ impl Client {
     /// when the client uses this row, such as `with the output kafka`.
     #[doc(hidden)]
     pub fn back_end_condition(&self) -> Option<&'static str> {
+        if !self.is_current() {
+            return None;
+        }
         BACK_END_CONDITIONS
             .iter()
             .find(|(client, setting, _)| *client == self.name && *setting == self.setting)
-            .filter(|_| self.is_current())
             .map(|&(_, _, condition)| condition)
     }
 }
