@@ -115,6 +115,8 @@ fn test_libraries(workspace: &Workspace) -> Result<usize> {
 /// Checks that the core's tables still agree with each other without the feature `digests`.
 fn test_tables_without_digests(workspace: &Workspace) -> Result<usize> {
     let mut cargo = workspace.cargo();
+    // These tests place few keys, so optimizing would take longer than it saves.
+    cargo.arg("--config=profile.dev.package.copartition.opt-level=0");
     cargo.args(["test", "--package=copartition", "--no-default-features", "--features=std"]);
     // A client whose default needs a digest has no default in this build.
     run_tests(cargo.args(["--test=integration", "--", "tables::", "--skip=one_current_default"]))

@@ -25,10 +25,11 @@ const IGNORED_VARIABLES: [&str; 9] = [
 ];
 
 /// The cargo options of the full tests, which spend far longer in these two crates than it takes to
-/// optimize them. For the demo and the quick tests it is the other way round.
+/// optimize them. For the demo and the quick tests it is the other way round. Level 1 is not
+/// enough: it reuses the generic functions that unoptimized dependencies have compiled.
 const FULL_TEST_OPTIONS: [&str; 2] = [
-    "--config=profile.dev.package.copartition-analysis.opt-level=1",
-    "--config=profile.dev.package.copartition-input.opt-level=1",
+    "--config=profile.dev.package.copartition-analysis.opt-level=2",
+    "--config=profile.dev.package.copartition-input.opt-level=2",
 ];
 
 /// The location of the checkout, together with the cargo profile and the target to build with.
