@@ -142,15 +142,10 @@ fn run_slowest_tests(workspace: &Workspace) -> Result<usize> {
     let memory_tests = ["test", "--test", "command", "--", "--ignored", "memory::"];
     let mut passed = run_tests(workspace.cargo().args(memory_tests))?;
 
-    // Optimize only the slow crate, because `--release` would recompile every dependency.
-    let optimization_options = ["opt-level=2", "debug=false"]
-        .map(|setting| format!("--config=profile.dev.package.copartition-analysis.{setting}"));
     passed += run_tests(
         workspace
             .cargo()
-            .arg("test")
-            .args(optimization_options)
-            .args(["--package", "copartition-analysis"])
+            .args(["test", "--package", "copartition-analysis"])
             .args(["--test", "integration", "--", "--ignored"])
             .args(STATISTICAL_TESTS),
     )?;
