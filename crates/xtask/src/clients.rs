@@ -5,112 +5,21 @@
 //! the `broker` suite produces records with them through the programs in `tests/interop/clients/`.
 
 use std::collections::BTreeSet;
-use std::fmt;
-
-use serde::Deserialize;
 
 use crate::error::{Error, Result};
 use crate::files::read;
 use crate::workspace::Workspace;
 
+#[path = "../../../tests/oracle/src/client_list.rs"]
+mod client_list;
 mod install;
 mod jvm;
 mod node_addon;
 mod python;
 mod registry;
 
-const CLIENT_LIST: &str = "tests/clients.toml";
-
-/// The contents of `tests/clients.toml`. The versions of a client are listed newest first.
-#[derive(Deserialize)]
-pub struct ClientList {
-    #[serde(rename = "client")]
-    clients: Vec<Client>,
-}
-
-/// One version of a Kafka client.
-///
-/// Unknown fields are ignored here. `cargo test -p oracle` detects misspelled ones.
-#[derive(Clone, Deserialize)]
-pub struct Client {
-    /// The client's name in its package registry.
-    pub package: String,
-    pub version: String,
-    #[serde(rename = "host")]
-    pub language: Language,
-    /// copartition's name for the client, or empty if that is the package name.
-    #[serde(default)]
-    name: String,
-    /// The packages that are installed together with the client.
-    #[serde(default, rename = "with")]
-    extra_packages: Vec<String>,
-    /// The interpreter version that the client needs, or empty if this machine's is suitable.
-    #[serde(default)]
-    runtime: String,
-    /// Whether the client takes minutes to build, so that only `--all` runs it.
-    #[serde(default)]
-    pub slow: bool,
-    /// Whether the package's later releases are out of scope, or are in no registry.
-    #[serde(default)]
-    old: bool,
-    #[serde(default)]
-    partitioners: Vec<OracleProgram>,
-    #[serde(default)]
-    serializers: Vec<OracleProgram>,
-    #[serde(default)]
-    assigners: Vec<OracleProgram>,
-    #[serde(rename = "sends")]
-    pub sender: Option<Sender>,
-    pub drop_in: Option<DropIn>,
-}
-
-/// The language or runtime of a client, which determines how it is installed and started.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Language {
-    Jvm,
-    Go,
-    Rust,
-    Python,
-    Node,
-    Erlang,
-    Php,
-    Ruby,
-}
-
-/// A program in `tests/oracle/` that prints what a client computes for the inputs that it reads.
-#[derive(Clone, Deserialize)]
-struct OracleProgram {
-    program: String,
-}
-
-/// A program of the `broker` suite that produces records with the client's own partitioner.
-#[derive(Clone, Deserialize)]
-pub struct Sender {
-    pub program: String,
-    /// The partitioner settings. The program runs once with each.
-    #[serde(default = "single_unnamed_variant")]
-    pub settings: Vec<String>,
-}
-
-/// A program of the `broker` suite that produces records with copartition's drop-in partitioner
-/// plugged into the client.
-#[derive(Clone, Deserialize)]
-pub struct DropIn {
-    /// The `NAME` in the file names `drop_in_NAME` (test program) and `NAME_producer` (example).
-    pub program: String,
-    /// Whether the program produces from several threads.
-    #[serde(default)]
-    pub threads: bool,
-    /// The variants of the program. It runs once with each as its argument.
-    #[serde(default = "single_unnamed_variant")]
-    pub kinds: Vec<String>,
-}
-
-/// Returns the default list of variants, with which a program runs once and gets no argument.
-fn single_unnamed_variant() -> Vec<String> {
-    vec![String::new()]
-}
+use client_list::CLIENT_LIST;
+pub(crate) use client_list::{Client, ClientList, DropIn, Language};
 
 impl ClientList {
     /// Reads `tests/clients.toml`.
@@ -194,13 +103,10 @@ impl Client {
 
     /// Returns the names of the client's programs in `tests/oracle/LANGUAGE/`.
     pub fn oracle_programs(&self) -> BTreeSet<&str> {
-        let entries = self.partitioners.iter().chain(&self.serializers).chain(&self.assigners);
-        entries.map(|entry| entry.program.as_str()).collect()
-    }
-
-    /// Returns the subdirectory of `tests/oracle/` and `tests/interop/clients/` for the client.
-    pub fn language_directory(&self) -> String {
-        format!("{:?}", self.language).to_lowercase()
+        let partitioners = self.partitioners.iter().map(|entry| entry.program.as_str());
+        let serializers = self.serializers.iter().map(|entry| entry.program.as_str());
+        let assigners = self.assigners.iter().map(|entry| entry.program.as_str());
+        partitioners.chain(serializers).chain(assigners).collect()
     }
 
     /// Returns whether the version starts with the components in `prefix`. Version `2.3.1` matches
@@ -210,12 +116,6 @@ impl Client {
             return false;
         };
         prefix.is_empty() || rest.is_empty() || rest.starts_with('.')
-    }
-}
-
-impl fmt::Display for Client {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", self.package, self.version)
     }
 }
 

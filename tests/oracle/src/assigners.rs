@@ -5,7 +5,7 @@ use copartition::hash::crc32;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
-use crate::clients::{Assigners, Client};
+use crate::client_list::{Assigners, Client};
 use crate::comparison::{self, Compared, Comparison, Outcome};
 use crate::programs::{Program, Programs};
 use crate::random_keys::Random;

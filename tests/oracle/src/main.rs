@@ -15,6 +15,7 @@
 )]
 
 mod assigners;
+mod client_list;
 mod clients;
 mod comparison;
 mod key_bytes;

@@ -6,7 +6,7 @@ use copartition::{PartitionCount, Partitioner};
 use serde_json::{Value, json};
 
 use crate::Result;
-use crate::clients::{Client, Keys, Partitioners};
+use crate::client_list::{Client, Keys, Partitioners};
 use crate::comparison::{self, Compared, Comparison, Outcome};
 use crate::programs::{Program, Programs};
 use crate::random_keys::{self, COUNTS};

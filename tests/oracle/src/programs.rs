@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 
 use serde::Deserialize;
 
-use crate::clients::Client;
+use crate::client_list::Client;
 use crate::{Result, vectors};
 
 /// Every program that was built.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::clients::{Client, Serializers, Takes};
+use crate::client_list::{Client, Serializers, Takes};
 use crate::comparison::{self, Compared, Comparison, Outcome};
 use crate::key_bytes::{KeyBytes, PATH};
 use crate::programs::{Program, Programs};

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 use copartition::{CLIENTS, Partitioner};
 use serde_json::Value;
 
-use crate::clients::{self, Client};
+use crate::client_list::Client;
+use crate::clients;
 use crate::partitioners::written;
 use crate::random_keys::Random;
 use crate::random_values::random_value;
@@ -112,7 +113,7 @@ fn versions_of(clients: &[Client], name: &str) -> Vec<String> {
         if package == name || package.ends_with(&format!("/{name}")) {
             versions.push(client.version.clone());
         }
-        let beside = client.with.iter().filter_map(|package| package.split_once("=="));
+        let beside = client.extra_packages.iter().filter_map(|package| package.split_once("=="));
         versions
             .extend(beside.filter(|(it, _)| *it == name).map(|(_, version)| version.to_owned()));
     }
