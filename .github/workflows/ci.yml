@@ -20,6 +20,8 @@ jobs:
           - { name: libraries, suites: "parity,python,node,c,java,go" }
           - { name: rust, suites: "rust,shell" }
           - { name: broker, suites: "broker,copier" }
+          - { name: live, suites: "live" }
+          - { name: scale, suites: "scale" }
           - { name: docs, suites: "columns,docs" }
           - { name: install, suites: "install" }
           - { name: web, suites: "web" }

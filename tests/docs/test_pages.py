@@ -55,6 +55,8 @@ def read_blocks(page: str) -> Iterator[Block]:
 BLOCKS = [block for page in PAGES for block in read_blocks(page)]
 SHOWN_ONLY = {"text", "json", "toml", "properties", "make", "cmake", "yaml", "xml", "dockerfile"}
 SESSIONS = dict.fromkeys(block.page for block in BLOCKS if block.fence == "python")
+# Only `cargo xtask test --all` installs these packages, and runs the blocks that import them.
+SKIPPED_MODULES = set() if os.environ.get("COPARTITION_ALL") == "true" else {"dask", "ray"}
 RUN_ALONE = [block for block in BLOCKS if block.fence not in {"python", "rust", *SHOWN_ONLY}]
 
 
@@ -94,16 +96,18 @@ def test_block_prints_what_it_shows(block: Block, tmp_path: Path) -> None:
 def test_python_session_prints_what_it_shows(page: str, monkeypatch: pytest.MonkeyPatch) -> None:
     for name, value in re.findall(r"^(\w+)=(.*)", (ROOT / "tests/ray.env").read_text(), re.M):
         monkeypatch.setenv(name, value)
-    for module in re.findall(r"^>>> (?:import|from) (\w+)", PAGES[page], re.MULTILINE):
-        need(find_spec(module), f"{module}, in the Python that runs pytest")
     runner = doctest.DocTestRunner(optionflags=doctest.REPORT_UDIFF)
     names = {"__name__": "__main__"}
     for block in read_blocks(page):
-        if block.fence == "python":
-            session = doctest.DocTestParser().get_doctest(block.text, names, page, page, block.line)
-            assert session.examples, f"line {block.line}: no >>>"
-            runner.run(session, clear_globs=False)
-            names = session.globs
+        modules = set(re.findall(r"^>>> (?:import|from) (\w+)", block.text, re.MULTILINE))
+        if block.fence != "python" or modules & SKIPPED_MODULES:
+            continue
+        for module in modules:
+            need(find_spec(module), f"{module}, in the Python that runs pytest")
+        session = doctest.DocTestParser().get_doctest(block.text, names, page, page, block.line)
+        assert session.examples, f"line {block.line}: no >>>"
+        runner.run(session, clear_globs=False)
+        names = session.globs
     assert runner.failures == 0
 
 
@@ -213,8 +217,7 @@ def go(text: str, folder: Path) -> tuple[str, str]:
     shown, imports, body = statements(text, r"(([^\s/].*?) +// ).+", show)
     program = folder / "block.go"
     program.write_text(f'package main\nimport "fmt"\n{imports}func main() {{\n{body}}}')
-    cache = str(ROOT / "target/tools/go/cache")
-    return shown, output(tool("go"), "run", program, cwd=ROOT / "go", GOCACHE=cache)
+    return shown, output(tool("go"), "run", program, cwd=ROOT / "go")
 
 
 def statements(text: str, with_value: str, show: str) -> tuple[str, str, str]:
@@ -289,7 +292,7 @@ def tool(name: str) -> str:
 
 def need(there: object, what: str) -> None:
     """Skips the test when something is missing; in a full run with `CI=true` it fails."""
-    if not there and os.environ.get("CI") == "true" and "COPARTITION_FULL_TESTS" in os.environ:
+    if not there and os.environ.get("COPARTITION_NO_SKIP") == "true":
         pytest.fail(f"missing: {what}", pytrace=False)
     if not there:
         pytest.skip(f"missing: {what}")

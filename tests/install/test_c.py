@@ -3,7 +3,7 @@
 import shlex
 
 import pytest
-from user import KEYS, NO_RUST, PARTITIONS, ROOT
+from user import KEYS, NO_RUST, PARTITIONS, ROOT, copy_checkout
 
 EXAMPLE = ROOT / "examples/c/place_key.c"
 CONFIGURE = ["cmake", "-S", ROOT / "tests/c/cmake", "-B", "."]
@@ -99,3 +99,13 @@ def test_from_a_git_url(user, repository):
     library = [f"-L{prefix}/lib", "-lcopartition", f"-Wl,-rpath,{prefix}/lib"]
     user.run("cc", EXAMPLE, f"-I{prefix}/include", *library)
     places_the_keys(user, "./a.out")
+
+
+def test_install_c_refuses_to_update_the_lock_file(user, tmp_path):
+    checkout = copy_checkout(tmp_path, "docs", "go", "java")
+    manifest = checkout / "crates/copartition-capi/Cargo.toml"
+    text = manifest.read_text()
+    manifest.write_text(text.replace("[dependencies]", "[dependencies]\nmemchr.workspace = true"))
+    done = user.attempt("cargo", "xtask", "install-c", "--prefix", user.folder, cwd=checkout)
+    assert done.returncode != 0
+    assert "--locked was passed" in done.stderr

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from user import KEYS, PARTITIONS, ROOT, TOOLS
+from user import KEYS, PARTITIONS, ROOT
 
 PROGRAM = """
 package main
@@ -31,7 +31,7 @@ def test_a_new_module_places_the_keys(user, repository):
         0
     ].split()
     user.keep_only("go")
-    user.env |= {"GOPROXY": "off", "GOCACHE": str(TOOLS / "go/cache")}
+    user.env |= {"GOPROXY": "off"}
     (user.folder / "main.go").write_text(PROGRAM)
     user.run("go", "mod", "init", "example.invalid/app")
     user.run(*[word.replace("CHECKOUT", str(repository)) for word in install])

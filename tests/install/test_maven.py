@@ -64,4 +64,5 @@ def assert_is_for_java_17_and_has_the_licence_of_its_runtime(jar):
         classes = [opened.read(name) for name in opened.namelist() if name.endswith(".class")]
         assert max(int.from_bytes(it[6:8]) for it in classes) == CLASS_VERSION_OF_JAVA_17
         assert b"Apache License" in opened.read("META-INF/endive/LICENSE")
+        assert b"pkg:maven/run.endive/runtime@" in opened.read("META-INF/sbom.cdx.json")
         assert b"The Bytecode Alliance" in opened.read("META-INF/endive/NOTICE")

@@ -60,7 +60,9 @@ def test_a_packed_package_installs_without_rust(user, repository, quick_cargo):
     places_the_keys(user)
     notices = user.folder / "node_modules/copartition/dist/LICENSE-THIRD-PARTY"
     assert "Crate: napi " in notices.read_text()
-    assert "pkg:cargo/napi@" in notices.with_name("sbom.cdx.json").read_text()
+    sbom = notices.with_name("sbom.cdx.json").read_text()
+    assert "pkg:npm/copartition@" in sbom
+    assert "pkg:cargo/napi@" in sbom
     assert (user.folder / "node_modules/copartition/LICENSE-MIT").exists()
     browser = "node_modules/copartition/dist/runtime/wasm_browser.cjs"
     error = user.fail("node", browser)

@@ -62,11 +62,13 @@ def the_error_names_the_commands_that_install(user, release):
 
 
 @pytest.mark.parametrize("release", ["pnpm-12", "yarn-1", "yarn-4", "bun"])
+@pytest.mark.slow
 def test_a_checkout_is_not_compiled(user, repository, use, release):
     user.run(use(release), "add", repository)
     the_error_names_the_commands_that_install(user, release)
 
 
+@pytest.mark.slow
 def test_a_checkout_that_pnpm_copies_is_not_compiled(user, repository, use):
     user.run(use("pnpm-12"), "add", f"file:{repository}")
     the_error_names_the_commands_that_install(user, "pnpm-12")
@@ -85,6 +87,7 @@ def test_npm_12_does_not_compile_a_checkout(user, repository, quick_cargo):
 
 
 @pytest.mark.git
+@pytest.mark.slow
 def test_pnpm_asks_for_a_setting_and_then_compiles_a_git_url(user, repository, use):
     add = [use("pnpm-12"), "add", f"git+{repository.as_uri()}"]
     setting = re.search(r'^ *(\w+:)\n *(.*"copartition@.+)', user.fail(*add), re.MULTILINE)
@@ -94,12 +97,14 @@ def test_pnpm_asks_for_a_setting_and_then_compiles_a_git_url(user, repository, u
 
 
 @pytest.mark.git
+@pytest.mark.slow
 def test_yarn_1_compiles_a_git_url(user, repository, use):
     user.run(use("yarn-1"), "add", f"git+{repository.as_uri()}")
     places_the_keys(user)
 
 
 @pytest.mark.git
+@pytest.mark.slow
 def test_yarn_4_asks_for_a_setting_and_then_compiles_a_git_url(user, repository, use):
     # Yarn takes no URL without a host, and git ignores the host of a file.
     url = f"file://127.0.0.1{repository}"
@@ -111,6 +116,7 @@ def test_yarn_4_asks_for_a_setting_and_then_compiles_a_git_url(user, repository,
 
 
 @pytest.mark.git
+@pytest.mark.slow
 def test_bun_compiles_a_git_url_that_it_trusts(user, repository, use):
     user.run(use("bun"), "add", "--trust", f"git+{repository.as_uri()}")
     places_the_keys(user)
@@ -119,6 +125,7 @@ def test_bun_compiles_a_git_url_that_it_trusts(user, repository, use):
 
 @pytest.mark.git
 @pytest.mark.parametrize("major", NPM)
+@pytest.mark.slow
 def test_bun_does_not_compile_another_git_url(user, repository, use, major):
     use_npm(user, major)
     user.run(use("bun"), "add", f"git+{repository.as_uri()}")

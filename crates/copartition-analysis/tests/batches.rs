@@ -169,7 +169,7 @@ fn check_counters_agree(partitioner: &Partitioner, text: &[u8]) -> TestResult<bo
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn counts_only_matches_the_full_spread_for_every_partitioner() -> TestResult {
     let (mut case_count, mut refused_count) = (0, 0);
     for text in sample_inputs() {

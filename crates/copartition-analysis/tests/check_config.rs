@@ -196,7 +196,7 @@ fn the_recommended_setting_makes_a_client_match_the_target() -> TestResult {
 /// Old versions have other defaults, and lack some of today's settings. The recommended setting
 /// must work either in the old version or in the later version that the advice names.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_setting_recommended_for_an_old_version_works_there_or_after_an_update() -> TestResult {
     let (mut matched_count, mut needs_update_count) = (0, 0);
     for row in CLIENTS.iter().filter(|row| row.default || row.until.is_some()) {

@@ -191,7 +191,7 @@ fn values_that_change_with_time_are_reported() -> TestResult {
 
 /// A JSON object that uses ids as field names adds a new field with every event.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_number_of_tracked_fields_is_limited() -> TestResult {
     let event =
         |event: u32| format!("{{\"user\":\"u{}\",\"seen\":{{\"{event}\":1}}}}\n", event % 500);

@@ -1,6 +1,6 @@
 //! Tests what `find` and `compare` conclude from the description of a consumer group.
 //!
-//! The suite `broker` gets such descriptions from real consumers. These tests add the states that
+//! The suite `live` gets such descriptions from real consumers. These tests add the states that
 //! are expensive or too brief to produce there.
 
 use copartition::{PartitionCount, Rule};

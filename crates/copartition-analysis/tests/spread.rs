@@ -341,7 +341,7 @@ fn sticky(records_per_batch: u64) -> TestResult<SimulatedAssigner> {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_sticky_assigner_switches_partition_after_every_batch() -> TestResult {
     for (partition_count, batch_size) in [(2, 3), (3, 1), (7, 10), (12, 4)] {
         let partitions = assigned_partitions(

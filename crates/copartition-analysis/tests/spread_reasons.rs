@@ -203,7 +203,7 @@ fn random_uuids_under_javas_string_hash_are_even() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_expected_range_of_keys_holds_in_about_95_percent_of_random_topics() -> TestResult {
     let mut random = random_source(3);
     let (mut trials_in_range, trials) = (0, 400);
@@ -566,7 +566,7 @@ fn zipf_keys(record_count: u64) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn hot_key_counts_stay_within_their_error_bound_beyond_the_key_limit() -> TestResult {
     const MAX_KEYS: usize = 12_800;
     let keys = zipf_keys(400_000);
@@ -648,7 +648,7 @@ fn the_distinct_key_estimate_is_within_two_percent_beyond_the_key_limit() -> Tes
 
 /// Each long key has 1 MiB, so the default memory limit holds only about 256 of them.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn long_keys_beyond_the_memory_limit_are_estimated() -> TestResult {
     let long = (0..260).map(|key| format!("{key}{}", "-".repeat(1 << 20)));
     let spread = spread_from_keys(6, long.chain((0..1000).map(|_| "hot".to_string())))?;
@@ -706,7 +706,7 @@ fn keys_that_differ_only_in_the_last_byte_are_distinct_at_every_length() -> Test
 
 /// With this many keys, about 18 pairs have the same first 32 bits of their digest.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn keys_whose_digests_share_32_bits_are_counted_as_distinct() -> TestResult {
     let spread = spread_from_keys(6, (0..400_000).map(|key| format!("customer{key:06}")))?;
     assert!(spread.keys.keys_exact);

@@ -415,7 +415,7 @@ fn a_table_in_a_random_dialect_is_read_back() {
 /// A large input is split at line endings into chunks that are parsed in parallel. If records have
 /// several lines, many of these splits fall inside a record.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_large_input_keeps_its_record_order_line_numbers_and_counts() {
     let records: Vec<_> =
         (0..40_000).map(|number| (format!("user-{number:040}"), number % 12)).collect();

@@ -474,7 +474,7 @@ impl Read for EndlessReader {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn an_endless_csv_row_is_rejected_before_it_exhausts_memory() {
     let mut checked = 0;
     for (start, subject) in [("k\n\"", "quoted field"), ("k\n", "row")] {

@@ -542,7 +542,7 @@ fn dump_log_keys_are_delimited_by_their_printed_size() -> Result<()> {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_truncated_dump_log_is_accepted_only_at_the_end_of_a_batch() -> Result<()> {
     let input = read_data_file("dump-log-4.1.0.txt")?;
     // Truncation after a complete batch cannot be detected. Within a key or a value, the printed
@@ -656,7 +656,7 @@ fn dump_log_gives_the_partition_in_its_directory_name_and_may_have_decoded_keys(
 
 /// If each line made the reader search all lines before it, this would take hours.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_dumped_key_of_a_million_lines_is_read_in_linear_time() -> Result<()> {
     let key = "\u{fffd}\n".repeat(1_000_000);
     let input = format!(
@@ -730,7 +730,7 @@ fn compressed_files_are_read_completely_or_rejected() -> Result<()> {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_line_of_100_megabytes_is_rejected_and_a_key_of_1_megabyte_is_read() -> Result<()> {
     let mut checked = 0;
     let with_key_field = ReadOptions { key_field: Some("k".into()), ..ReadOptions::default() };
@@ -1163,7 +1163,7 @@ mod parquet {
     }
 
     #[test]
-    #[ignore = "is slow: `cargo xtask test --full` runs it"]
+    #[ignore = "is slow: the suite `scale` runs it"]
     fn a_page_is_read_unless_it_claims_too_many_values() -> Result<()> {
         // This varint, read as a count, requests 2^32 lengths or 2^31 dictionary entries.
         const HUGE_VARINT: [u8; 5] = [0xfe, 0xff, 0xff, 0xff, 0x0f];

@@ -51,7 +51,7 @@ pub fn install_optimized(workspace: &Workspace, prefix: &Path) -> Result {
 /// Builds the library with the workspace's profile and target, and installs it into `prefix`.
 pub fn install(workspace: &Workspace, prefix: &Path) -> Result {
     let target = &workspace.target_triple()?;
-    workspace.build(&["--package", "copartition-capi"])?;
+    workspace.build(&["--locked", "--package", "copartition-capi"])?;
     let system = System::from_target(target);
     let lib = prefix.join("lib");
 

@@ -61,8 +61,6 @@ fn kafka_options(workspace: &Workspace) -> Result<Vec<String>> {
     // If there is no prebuilt librdkafka, the `kafka` feature compiles it from source.
     let feature = if options.is_empty() { "kafka" } else { "librdkafka" };
     options.push(format!("--features=copartition-cli/{feature}"));
-    // Cargo ignores each `--config` before its subcommand if another one follows it.
-    options.extend(workspace.cargo_options().iter().map(ToString::to_string));
     Ok(options)
 }
 

@@ -2,6 +2,7 @@
 //! Polars, DuckDB, pandas, Spark and others.
 
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::error::{Error, Result};
 use crate::files::remove_directory;
@@ -31,10 +32,12 @@ const OPTIONAL_PACKAGES: [&str; 8] = [
 const DATAFRAME_TESTS: [&str; 3] = ["test_duckdb.py", "test_pandas.py", "test_polars.py"];
 
 /// Tests our module for each library and the recipes in `docs/columns/`, and returns how many tests
-/// passed. `all` adds Spark, and the oldest supported and the newest releases.
+/// passed. `all` adds Spark, Ray, Dask, chDB, PyInstaller, and the oldest supported and the newest
+/// releases.
 pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
-    let python = create_environment(workspace, "columns")?;
-    let mut passed = run_pytest(workspace, &python, "python/tests/columns/tools")?;
+    let python = create_environment(workspace, if all { "integrations" } else { "columns" })?;
+    let mut pytest = pytest_command(workspace, &python, "python/tests/columns/tools");
+    let mut passed = run_tests(pytest.env("COPARTITION_ALL", all.to_string()))?;
     let builds = [("Python (in columns)", workspace.command(python))];
     passed += parity::test_builds(workspace, "columns", builds)?;
     if !all {
@@ -79,8 +82,8 @@ fn test_newest_releases(workspace: &Workspace) -> Result<usize> {
 /// Creates a virtual environment with the staged wheel and a dependency group of
 /// `tools/pyproject.toml`, and returns its Python.
 ///
-/// The group `columns` has every library except PySpark. The group `spark` has PySpark, which needs
-/// Java.
+/// The group `columns` has the common libraries, and `integrations` adds the rarer ones. The group
+/// `spark` has PySpark, which needs Java.
 pub fn create_environment(workspace: &Workspace, group: &str) -> Result<PathBuf> {
     let python = virtualenv::create_for_group(workspace, group)?;
     install_wheel(workspace, &python)?;
@@ -88,7 +91,12 @@ pub fn create_environment(workspace: &Workspace, group: &str) -> Result<PathBuf>
 }
 
 fn run_pytest(workspace: &Workspace, python: &Path, tests: &str) -> Result<usize> {
+    run_tests(&mut pytest_command(workspace, python, tests))
+}
+
+fn pytest_command(workspace: &Workspace, python: &Path, tests: &str) -> Command {
     let mut pytest = workspace.command(python);
     pytest.args(["-P", "-m", "pytest", "--quiet", "-c", "python/pyproject.toml", tests]);
-    run_tests(pytest.env("JDK_JAVA_OPTIONS", tools::FAST_START_JVM_OPTIONS.join(" ")))
+    pytest.env("JDK_JAVA_OPTIONS", tools::FAST_START_JVM_OPTIONS.join(" "));
+    pytest
 }

@@ -56,15 +56,11 @@ pub const FAST_BUILD_OPTIONS: [&str; 2] =
 /// The value of `GOFLAGS` in [`command`].
 const GO_FLAGS: &str = "-mod=readonly -modcacherw -buildvcs=false";
 
-/// Returns the command `go`, configured to keep its caches in `target/`.
+/// Returns the command `go`, which downloads no other version of Go.
 pub fn command(workspace: &Workspace) -> Result<Command> {
     let mut go = workspace.command(tools::find_go()?);
     // A higher GOGC speeds up the compiler, which then collects garbage less often.
-    go.env("GOGC", "400")
-        .env("GOFLAGS", GO_FLAGS)
-        .env("GOTOOLCHAIN", "local")
-        .env("GOPATH", workspace.target_path("tools/go"))
-        .env("GOCACHE", workspace.target_path("tools/go/cache"));
+    go.env("GOGC", "400").env("GOFLAGS", GO_FLAGS).env("GOTOOLCHAIN", "local");
     Ok(go)
 }
 
@@ -82,7 +78,7 @@ pub fn build_program(workspace: &Workspace, output: &str, sources: &Path) -> Res
 pub fn download_module(workspace: &Workspace, module: &str, checksum: &str) -> Result<PathBuf> {
     let mut go = workspace.command(tools::find_go()?);
     go.args(["mod", "download", "-json", module]);
-    go.env("GOPATH", workspace.target_path("tools/go")).env("GOTOOLCHAIN", "local");
+    go.env("GOTOOLCHAIN", "local");
     // Ignore the exit status: `go` fails if the module needs a newer Go, but still downloads it.
     let output = go.output().map_err(|error| Error::with_context("go", error))?;
 
@@ -190,7 +186,7 @@ fn run_staticcheck(workspace: &Workspace) -> Result {
     let staticcheck_in = |module: &str| {
         let mut staticcheck = workspace.command(directory.join("staticcheck"));
         staticcheck.envs(go.get_envs().filter_map(|(name, value)| Some((name, value?))));
-        staticcheck.env("GOFLAGS", &flags).env("STATICCHECK_CACHE", directory.join("cache"));
+        staticcheck.env("GOFLAGS", &flags);
         staticcheck.current_dir(workspace.path(module));
         staticcheck
     };

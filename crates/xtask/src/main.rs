@@ -93,8 +93,8 @@ enum Task {
         /// Run only these suites, separated by commas.
         #[arg(long, value_delimiter = ',', value_enum)]
         only: Vec<Suite>,
-        /// Run what CI runs, if its tools are installed: every suite except `oracle`, with old and
-        /// new versions of Python. With `CI=true`, a missing tool is then a failure.
+        /// Run what CI runs, if its tools are installed: every suite except `oracle`, `scale`,
+        /// `live` and `web`, with old and new versions of Python. With `CI=true`, a missing tool is then a failure.
         #[arg(long)]
         full: bool,
         /// Like --full, and add the long checks: more versions, other toolchains, more random keys.
@@ -207,10 +207,7 @@ fn main() -> ExitCode {
     let result = match task {
         Task::Demo => demo::run(&workspace),
         Task::Test { only, full, all } => {
-            let scope = Scope::new(!only.is_empty(), full, all);
-            let workspace =
-                if scope >= Scope::Full { workspace.with_full_tests() } else { workspace };
-            suites::run(&workspace, &only, scope)
+            suites::run(&workspace, &only, Scope::new(!only.is_empty(), full, all))
         }
         Task::Lint { fix, all } => lint::run(&workspace, fix, all),
         Task::InstallC { prefix } => c::install_optimized(&workspace, &prefix),

@@ -6,6 +6,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::OnceLock;
 
 use serde_json::{Value, json};
 
@@ -16,7 +17,7 @@ use crate::platforms::Platform;
 use crate::process::{capture_stdout, join_search_path, run, run_tests};
 use crate::scope::Scope;
 use crate::workspace::Workspace;
-use crate::{binding_types, cli, npm, packages, tools, wasm};
+use crate::{binding_types, cli, npm, packages, parity, tools, wasm};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -43,13 +44,18 @@ pub fn stage(workspace: &Workspace) -> Result {
     install_tarballs(workspace, &tarballs, &workspace.staged_path("node"))
 }
 
-/// Installs the main package with WebAssembly and without a native module. Returns the project.
+/// Installs the main package with WebAssembly and without a native module, once per run. Returns
+/// the project.
 pub fn stage_wasm(workspace: &Workspace) -> Result<PathBuf> {
+    static STAGED: OnceLock<Result> = OnceLock::new();
     let project = workspace.staged_path("wasm");
-    remove_directory(&project)?;
-    let tarballs = project.join("pack");
-    pack_with_wasm(workspace, &[], &tarballs)?;
-    install_tarballs(workspace, &tarballs, &project)?;
+    let stage = || {
+        remove_directory(&project)?;
+        let tarballs = project.join("pack");
+        pack_with_wasm(workspace, &[], &tarballs)?;
+        install_tarballs(workspace, &tarballs, &project)
+    };
+    STAGED.get_or_init(stage).clone()?;
     Ok(project)
 }
 
@@ -64,8 +70,8 @@ fn install_tarballs(workspace: &Workspace, tarballs: &Path, project: &Path) -> R
 
 /// Tests the staged package, and returns how many tests passed. A quick run skips the type checker.
 ///
-/// `--full` adds bundlers, the development build and the clients that use librdkafka. `--all` adds
-/// the stress test and Next.js.
+/// `--full` adds the WebAssembly fallback, bundlers, the development build and the clients that use
+/// librdkafka. `--all` adds the stress test and Next.js.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     let project = workspace.staged_path("node");
     let files = prepare_tests(workspace, &project)?;
@@ -75,6 +81,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         check_sample_types(workspace, &project)?;
     }
     if scope >= Scope::Full {
+        passed += tools::skip_if_missing(test_wasm(workspace))?.unwrap_or(0);
         let mut bundlers = test_command(workspace, &project)?;
         bundlers.env("TOOLS", npm::install_tools(workspace, "bundlers")?);
         passed += run_tests(bundlers.arg("test/bundlers.mjs"))?;
@@ -145,13 +152,19 @@ fn test_librdkafka_clients(workspace: &Workspace, project: &Path) -> Result<usiz
     run_tests(node.args(["test/librdkafka_clients.mjs", "test/librdkafka_beside_plain.mjs"]))
 }
 
-/// Runs the package's tests in the project from [`stage_wasm`], except for those about loading the
-/// native module.
-pub fn test_wasm(workspace: &Workspace, project: &Path) -> Result<usize> {
-    let mut files = prepare_tests(workspace, project)?;
+/// Runs the parity tests and the package's tests in the project from [`stage_wasm`], except for
+/// those about loading the native module.
+fn test_wasm(workspace: &Workspace) -> Result<usize> {
+    let project = stage_wasm(workspace)?;
+    let mut fallback = workspace.command(tools::find_node()?);
+    fallback.current_dir(&project);
+    let passed =
+        parity::test_builds(workspace, "wasm", [("Node.js (with WebAssembly)", fallback)])?;
+
+    let mut files = prepare_tests(workspace, &project)?;
     files.retain(|file| file != "test/package.test.mjs");
-    let mut node = test_command(workspace, project)?;
-    run_tests(node.env("NODE_NO_WARNINGS", "1").args(files))
+    let mut node = test_command(workspace, &project)?;
+    Ok(passed + run_tests(node.env("NODE_NO_WARNINGS", "1").args(files))?)
 }
 
 /// Installs the tests' dependencies, and copies `node/test` into a project that has `copartition`

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use crate::clients::{Client, ClientList, Language};
 use crate::error::{Error, Failures, Result};
 use crate::files::write;
-use crate::process::{capture_output, command_to_json, run_visibly};
+use crate::process::{capture_output, command_to_json, run_tests, run_visibly};
 use crate::tools;
 use crate::workspace::Workspace;
 
@@ -51,6 +51,8 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     let mut comparison = prepare_comparison(workspace, &clients, &selected, all, &mut failures)?;
     let output = failures.record(capture_output(&mut comparison)).unwrap_or_default();
     tools::skip_if_missing(failures.into_result())?;
+    let test_of_latest = ["test", "--package=xtask", "--test=integration", "--", "--ignored"];
+    run_tests(workspace.cargo().args(test_of_latest))?;
 
     // Each kind of result has a summary line that starts with its count and ends like this.
     let summaries = output.lines().filter(|line| line.ends_with(", 0 differ"));

@@ -185,7 +185,6 @@ pub fn build_wheel(
         .arg(tools::find_default_python()?)
         .arg("--out")
         .arg(output_directory)
-        .args(workspace.cargo_options())
         .args(maturin_options);
     if workspace.profile() == "dev" {
         // With this feature, the dependencies are compiled once for the wheel and `cargo test`.

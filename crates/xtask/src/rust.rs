@@ -1,5 +1,5 @@
-//! Checks the Rust crates: the `rust` suite, the rustfmt and Clippy commands of `cargo xtask lint`,
-//! and the project-wide checks of the `lint` suite.
+//! Checks the Rust crates: the `rust` and `scale` suites, the rustfmt and Clippy commands of
+//! `cargo xtask lint`, and the project-wide checks of the `lint` suite.
 
 use std::process::Command;
 
@@ -63,7 +63,7 @@ const EMULATED_TARGETS: [EmulatedTarget; 2] = [
 /// The crates that users link. This module calls all other crates with tests "tools".
 const LIBRARY_CRATES: [&str; 2] = ["copartition", "copartition-capi"];
 
-/// The ignored tests of `copartition-analysis` that are too slow even for `--full`.
+/// The ignored tests of `copartition-analysis` that the suite `scale` runs only with `--all`.
 const STATISTICAL_TESTS: [&str; 7] = [
     "::with_200000_keys",
     "::with_2_million_keys",
@@ -75,8 +75,7 @@ const STATISTICAL_TESTS: [&str; 7] = [
 ];
 
 /// Runs the tests of a plain `cargo test`, starting with the libraries, and returns how many
-/// passed. A quick run stops after the libraries. `--full` and `--all` add tests that are ignored
-/// because they are slow.
+/// passed. A quick run stops after the libraries.
 pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     announce("cargo test: building and testing the libraries");
     let library_result = test_libraries(workspace);
@@ -89,7 +88,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
     }
 
     announce("cargo test: building and testing the tools, which takes minutes");
-    let tool_result = test_tools(workspace, scope);
+    let tool_result = test_tools(workspace);
     if let (Err(library_error), Err(tool_error)) = (&library_result, &tool_result) {
         return Err(format!("{library_error}\n{tool_error}").into());
     }
@@ -99,7 +98,7 @@ pub fn test(workspace: &Workspace, scope: Scope) -> Result<usize> {
         passed += test_tables_without_digests(workspace)?;
     }
     if scope == Scope::All {
-        passed += run_slowest_tests(workspace)?;
+        test_on_other_toolchains(workspace)?;
     }
     Ok(passed)
 }
@@ -122,34 +121,41 @@ fn test_tables_without_digests(workspace: &Workspace) -> Result<usize> {
     run_tests(cargo.args(["--test=integration", "--", "tables::", "--skip=one_current_default"]))
 }
 
-/// Tests the other crates of plain `cargo test`. `--full` adds the tests that are ignored as slow.
-fn test_tools(workspace: &Workspace, scope: Scope) -> Result<usize> {
+/// Tests the other crates of plain `cargo test`.
+fn test_tools(workspace: &Workspace) -> Result<usize> {
     let mut cargo = workspace.cargo();
     cargo.args(["test", "--no-fail-fast", "--workspace", "--exclude=copartition-rdkafka"]);
-    cargo.args(LIBRARY_CRATES.map(|name| format!("--exclude={name}")));
-    let mut passed = run_tests(&mut cargo)?;
+    run_tests(cargo.args(LIBRARY_CRATES.map(|name| format!("--exclude={name}"))))
+}
 
-    if scope >= Scope::Full {
-        cargo.args(["--test", "integration", "--test", "health", "--", "--ignored"]);
-        passed += run_tests(cargo.args(STATISTICAL_TESTS.map(|name| format!("--skip={name}"))))?;
+/// Runs the `scale` suite, and returns how many tests passed: the tools' tests with their full seed
+/// counts and input sizes, and those that are ignored as slow. `all` adds the statistical tests and
+/// those of memory usage.
+pub fn test_at_scale(workspace: &Workspace, all: bool) -> Result<usize> {
+    let cargo_test = |targets: &str| {
+        let mut cargo = workspace.cargo();
+        cargo.args(["test", "--no-fail-fast", "--profile=scale"]);
+        cargo
+            .args(["analysis", "input", "cli"].map(|name| format!("--package=copartition-{name}")));
+        cargo.args(targets.split(' ')).env("COPARTITION_FULL_TESTS", "1");
+        cargo
+    };
+
+    let mut analysis_and_input =
+        cargo_test("--test=integration --test=health -- --include-ignored");
+    if !all {
+        analysis_and_input.args(STATISTICAL_TESTS.map(|name| format!("--skip={name}")));
+    }
+    let mut passed = run_tests(&mut analysis_and_input)?;
+    passed += run_tests(&mut cargo_test("--test=cases --test=command"))?;
+    if all {
+        passed += run_tests(&mut cargo_test("--test=command -- --ignored memory::"))?;
     }
     Ok(passed)
 }
 
-/// Runs what `--all` adds: the memory usage tests, the statistical tests, Miri, and the core's
-/// tests under QEMU. Missing tools are reported after the rest has run.
-fn run_slowest_tests(workspace: &Workspace) -> Result<usize> {
-    let memory_tests = ["test", "--test", "command", "--", "--ignored", "memory::"];
-    let mut passed = run_tests(workspace.cargo().args(memory_tests))?;
-
-    passed += run_tests(
-        workspace
-            .cargo()
-            .args(["test", "--package", "copartition-analysis"])
-            .args(["--test", "integration", "--", "--ignored"])
-            .args(STATISTICAL_TESTS),
-    )?;
-
+/// Runs the core's tests under Miri and QEMU. Missing tools are reported after the rest has run.
+fn test_on_other_toolchains(workspace: &Workspace) -> Result {
     let mut missing_tools = Vec::new();
     let mut defer_missing_tool = |result: Result| match result {
         Err(Error::MissingTool(tool)) => {
@@ -165,7 +171,7 @@ fn run_slowest_tests(workspace: &Workspace) -> Result<usize> {
     if !missing_tools.is_empty() {
         return Err(Error::missing_tool(missing_tools.join(", ")));
     }
-    Ok(passed)
+    Ok(())
 }
 
 /// Returns the commands for rustfmt, and for Clippy on every build, in the order in which to run

@@ -8,8 +8,8 @@ pub enum Scope {
     Quick,
     /// `--only`: the named suites, including their tests that need Java, Go or librdkafka.
     Named,
-    /// `--full`: what CI runs. That is every suite except `oracle`, with old and new versions of
-    /// Python and Node.js.
+    /// `--full`: what CI runs. That is every suite except `oracle`, `scale`, `live` and `web`, with
+    /// old and new versions of Python.
     Full,
     /// `--all`: everything, including the checks that take hours.
     All,

@@ -30,10 +30,15 @@ use crate::{
 pub enum Suite {
     /// Compares every language with kafka-python on the same keys. Runs before all other suites.
     Parity,
-    /// Starts a local Apache Kafka broker, and runs real producers and consumers against it.
+    /// Tests the drop-ins, logins, the topic copier and the printed steps on a local Apache Kafka.
     Broker,
+    /// Tests the CLI's commands, the schema registry, the plain clients and the JVM's frameworks on
+    /// a local Apache Kafka. Not part of `--full`.
+    Live,
+    /// Runs the tools' slow Rust tests and their full seed counts, optimized. Not part of `--full`.
+    Scale,
     /// Tests the Python package's modules for Polars, DuckDB and pandas, and the recipes for other
-    /// tools. `--all` adds Spark.
+    /// tools. `--all` adds Spark, Ray, Dask, chDB and PyInstaller.
     Columns,
     /// Runs the real Kafka clients, and compares their results with ours. Not part of `--full`.
     /// `--all` adds their old versions.
@@ -44,13 +49,14 @@ pub enum Suite {
     /// Installs from a checkout and a git URL, with each language's package managers and CMake.
     Install,
     /// Tests WebAssembly: the web page in a browser, and the npm package with Vite, Deno, Bun and
-    /// workerd.
+    /// workerd. Not part of `--full`.
     Web,
     /// Runs `cargo xtask lint`, then checks rustdoc, dependencies, workflows and the no_std build.
     Lint,
     /// Tests the Python package, also optimized. `--full` uses the oldest and the newest CPython.
     Python,
-    /// Tests the Node.js package, also optimized. `--full` adds bundlers and the clients on librdkafka.
+    /// Tests the Node.js package, also optimized. `--full` adds its WebAssembly fallback, bundlers
+    /// and the clients on librdkafka.
     Node,
     /// Tests the jar with kafka-clients 3 and 4, and runs its linters.
     Java,
@@ -71,13 +77,18 @@ impl Suite {
     /// The suites of [`Scope::Quick`].
     const QUICK: [Self; 5] = [Self::Parity, Self::C, Self::Python, Self::Node, Self::Rust];
 
+    /// The suites that [`Scope::Full`] omits. The clients of `Oracle` are pinned, and the other suites
+    /// compare with their recorded results. The rest are the slowest checks of the optional tools.
+    const NOT_IN_FULL: [Self; 4] = [Self::Oracle, Self::Scale, Self::Live, Self::Web];
+
     /// Returns the suites that run without `--only`.
     fn default_for(scope: Scope) -> Vec<Self> {
         let all = Self::value_variants().iter().copied();
         match scope {
             Scope::Quick => Self::QUICK.into(),
-            // The clients are pinned, and the other suites compare with their recorded results.
-            Scope::Named | Scope::Full => all.filter(|suite| *suite != Self::Oracle).collect(),
+            Scope::Named | Scope::Full => {
+                all.filter(|suite| !Self::NOT_IN_FULL.contains(suite)).collect()
+            }
             Scope::All => all.collect(),
         }
     }
@@ -95,7 +106,7 @@ impl Suite {
             Self::Java => &[tools::find_java],
             Self::Go => &[tools::find_go, tools::find_c_compiler],
             // Go downloads the prebuilt librdkafka that the CLI links.
-            Self::Broker => &[tools::find_java, tools::find_go],
+            Self::Broker | Self::Live => &[tools::find_java, tools::find_go],
             Self::C
             | Self::Columns
             | Self::Copier
@@ -107,6 +118,7 @@ impl Suite {
             | Self::Parity
             | Self::Python
             | Self::Rust
+            | Self::Scale
             | Self::Shell => &[],
         }
     }
@@ -119,7 +131,7 @@ impl Suite {
             // A quick run does not stage the CLI.
             Self::Parity if scope == Scope::Quick => &[C, Python, Node],
             Self::Rust if scope == Scope::Quick => &[],
-            Self::Lint | Self::Shell | Self::Java | Self::Go | Self::Oracle => &[],
+            Self::Lint | Self::Shell | Self::Java | Self::Go | Self::Oracle | Self::Scale => &[],
             // The Rust tests run the CLI from `target/debug`. They wait for staging, which would
             // otherwise replace that executable while they use it.
             Self::Rust => &[Cli],
@@ -129,7 +141,7 @@ impl Suite {
             Self::Node | Self::Install => &[Node],
             Self::Copier => &[Python, Copier],
             Self::Parity | Self::Docs => &[Cli, C, Python, Node],
-            Self::Broker => &[CliWithKafka, C, Python, Copier, Node],
+            Self::Broker | Self::Live => &[CliWithKafka, C, Python, Copier, Node],
         }
     }
 
@@ -150,6 +162,7 @@ impl Suite {
         match self {
             Self::Parity => parity::test(workspace, scope),
             Self::Rust => rust::test(workspace, scope),
+            Self::Scale => rust::test_at_scale(workspace, all),
             Self::Lint => Ok(lint::check_sources(workspace, false, all)? + rust::audit(workspace)?),
             Self::C => c::test(workspace, scope),
             Self::Shell => cli::test(workspace),
@@ -164,8 +177,9 @@ impl Suite {
             Self::Go => go::test(workspace, scope),
             Self::Oracle => oracle::test(workspace, all),
             Self::Broker => broker::test(workspace, all),
+            Self::Live => broker::test_live(workspace, all),
             Self::Install => install::test(workspace, all),
-            Self::Docs => docs::test(workspace),
+            Self::Docs => docs::test(workspace, scope),
         }
     }
 }
@@ -188,7 +202,7 @@ pub fn run(workspace: &Workspace, only: &[Suite], scope: Scope) -> Result {
     let needs_kafka = runnable
         .iter()
         .any(|suite| suite.required_packages(scope).contains(&StagedPackage::CliWithKafka));
-    let needs_jars = runnable.contains(&Suite::Oracle) || runnable.contains(&Suite::Broker);
+    let needs_jars = needs_kafka || runnable.contains(&Suite::Oracle);
     let cache = StagingCache::new(needs_kafka);
     let clients = ClientList::read(workspace)?;
 
@@ -293,7 +307,7 @@ impl Report {
         println!("\n{passed_count} passed, {} failed, {} skipped", failed.len(), skipped.len());
         if scope == Scope::Quick {
             println!(
-                "\n{}\n`--all` also adds the suite oracle and the slow tests.",
+                "\n{}\n`--all` also adds the suites oracle, scale, live and web, and the slowest tests.",
                 quick_footer()
             );
         }
@@ -330,9 +344,9 @@ fn quick_footer() -> String {
         "`cargo xtask test --full` adds what this run left out:",
         &format!("the suites {}", added_suites.join(", ")),
         "parity of the CLI, Java and Go, and parity with kafka-python 2",
-        "the Rust tests of the tools (also with `--only rust`), more seeds and larger inputs",
+        "the Rust tests of the tools (also with `--only rust`)",
         "type checkers, and optimized packages without the topic analysis functions",
-        "other versions of Python, bundlers, and copartition-rdkafka",
+        "other versions of Python, Node.js on WebAssembly, bundlers, and copartition-rdkafka",
     ]
     .join("\n  - ")
 }
@@ -353,12 +367,13 @@ mod tests {
     }
 
     #[test]
-    fn workflow_runs_each_ci_suite_in_exactly_one_job() {
+    fn workflow_runs_each_suite_except_oracle_in_exactly_one_job() {
         let workflow = include_str!("../../../.github/workflows/ci.yml");
         let jobs = workflow.split("suites: \"").skip(1).filter_map(|rest| rest.split('"').next());
         let mut listed: Vec<&str> = jobs.flat_map(|suites| suites.split(',')).collect();
         let mut expected: Vec<String> =
-            Suite::default_for(Scope::Full).into_iter().map(Suite::name).collect();
+            Suite::default_for(Scope::All).into_iter().map(Suite::name).collect();
+        expected.retain(|name| name != "oracle");
         listed.sort_unstable();
         expected.sort_unstable();
         assert_eq!(listed, expected);
@@ -398,10 +413,10 @@ mod tests {
     }
 
     #[test]
-    fn full_scope_omits_only_the_oracle_suite_and_also_applies_to_named_suites() {
+    fn full_scope_omits_only_four_suites_and_also_applies_to_named_suites() {
         let mut suites = Suite::default_for(Scope::All);
         assert_eq!(suites, Suite::value_variants());
-        suites.retain(|suite| *suite != Suite::Oracle);
+        suites.retain(|suite| !["oracle", "scale", "live", "web"].contains(&&*suite.name()));
         assert_eq!(Suite::default_for(Scope::new(false, true, false)), suites);
         assert_eq!(Scope::new(true, true, false), Scope::Full);
     }

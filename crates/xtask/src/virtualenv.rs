@@ -140,7 +140,6 @@ pub fn pip_install_command(workspace: &Workspace, python: &Path) -> Result<Comma
         .arg(python)
         // PySpark comes as a source package, with 450 MB of jars that are already compressed.
         .arg("--config-settings-package=pyspark:--build-option=--compression=stored")
-        .env("UV_CACHE_DIR", uv_environment.join("cache"))
         .envs(uv_variables(&pip_settings.clone()?));
     Ok(command)
 }

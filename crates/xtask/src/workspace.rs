@@ -24,14 +24,6 @@ const IGNORED_VARIABLES: [&str; 9] = [
     "PYTHONWARNINGS",
 ];
 
-/// The cargo options of the full tests, which spend far longer in these two crates than it takes to
-/// optimize them. For the demo and the quick tests it is the other way round. Level 1 is not
-/// enough: it reuses the generic functions that unoptimized dependencies have compiled.
-const FULL_TEST_OPTIONS: [&str; 2] = [
-    "--config=profile.dev.package.copartition-analysis.opt-level=2",
-    "--config=profile.dev.package.copartition-input.opt-level=2",
-];
-
 /// The location of the checkout, together with the cargo profile and the target to build with.
 #[derive(Clone)]
 pub struct Workspace {
@@ -39,8 +31,6 @@ pub struct Workspace {
     profile: &'static str,
     /// The settings for a release build, or `None` to build for this machine.
     cross: Option<CrossCompilation>,
-    /// Whether the Rust tests use their full seed counts and input sizes.
-    full_tests: bool,
 }
 
 /// The settings for building for a release platform.
@@ -57,12 +47,7 @@ impl Workspace {
     pub fn find() -> Self {
         let crate_directory = Path::new(env!("CARGO_MANIFEST_DIR"));
         let root = crate_directory.ancestors().nth(2).unwrap_or(crate_directory);
-        Self { root: root.to_path_buf(), profile: "dev", cross: None, full_tests: false }
-    }
-
-    /// Returns a workspace whose Rust tests use their full seed counts and input sizes.
-    pub fn with_full_tests(&self) -> Self {
-        Self { full_tests: true, ..self.clone() }
+        Self { root: root.to_path_buf(), profile: "dev", cross: None }
     }
 
     /// Returns a workspace with the profile of the libraries that users install from source.
@@ -140,9 +125,6 @@ impl Workspace {
         // Downloads keep the user's proxy, which cannot reach the servers that the tests start.
         let no_proxy = no_proxy_with_loopback();
         command.env("no_proxy", &no_proxy).env("NO_PROXY", &no_proxy);
-        if self.full_tests {
-            command.env("COPARTITION_FULL_TESTS", "1");
-        }
 
         // `cargo run` describes the xtask package in these variables. The build script of ring
         // watches them, so with them a later plain `cargo test` would compile ring again.
@@ -173,13 +155,8 @@ impl Workspace {
     pub fn cargo(&self) -> Command {
         let cargo = std::env::var_os("CARGO").map_or_else(|| "cargo".into(), PathBuf::from);
         let mut command = self.command(cargo);
-        command.env("CARGO_TARGET_DIR", self.target_path("")).args(self.cargo_options());
+        command.env("CARGO_TARGET_DIR", self.target_path(""));
         command
-    }
-
-    /// Returns the options that every build needs, so that it shares its crates with the others.
-    pub fn cargo_options(&self) -> &'static [&'static str] {
-        if self.full_tests { &FULL_TEST_OPTIONS } else { &[] }
     }
 
     /// Compiles a tool from crates.io into `target/tools/`, once, and returns a command for it.

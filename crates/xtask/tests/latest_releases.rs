@@ -10,7 +10,7 @@ use std::{env, fs};
 use snapbox::cmd::{Command, cargo_bin};
 
 #[test]
-#[ignore = "installs two versions of kafkajs"]
+#[ignore = "installs two versions of kafkajs: the suite `oracle` runs it"]
 fn only_a_release_that_gave_the_same_answers_passes() -> Result<(), Box<dyn Error>> {
     let cases = [
         ("echo 2.2.4", 0, "2.2.4 | same partitions"),

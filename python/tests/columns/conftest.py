@@ -1,6 +1,7 @@
 """Columns of keys, and where the real clients put them, from tests/vectors/."""
 
 import json
+import os
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
@@ -9,6 +10,10 @@ from pathlib import Path
 import pytest
 
 VECTORS = Path(__file__).parents[3] / "tests/vectors"
+
+# These files need large packages, which only `cargo xtask test --all` installs.
+if os.environ.get("COPARTITION_ALL") != "true":
+    collect_ignore = [f"tools/test_{name}.py" for name in ("clickhouse", "pyinstaller", "recipes")]
 
 
 @dataclass(frozen=True)

@@ -61,21 +61,24 @@ def pytest_runtest_setup(item):
 
 
 def pytest_sessionfinish(session, exitstatus):
-    """Fails a run of the whole folder in which other than these cases ran: a list that was not read
+    """Fails a run of a whole folder in which other than these cases ran: a list that was not read
     would pass without any.
     """
     asked, here = session.config, Path(__file__).parent
-    is_whole = [Path(it).resolve() for it in asked.args] == [here] and not asked.option.keyword
-    if exitstatus != pytest.ExitCode.OK or not is_whole:
+    if exitstatus != pytest.ExitCode.OK or asked.option.keyword:
         return
-    wanted = {
-        "topics that a client sent to": 2 * len(CLIENTS),
-        "checks of drop-in programs": 8 * len(DROP_INS),
-        "sequences that obeyed": 58,
-    }
+    given = {Path(path).resolve() for path in asked.args}
+    ignored = {Path(path).resolve() for path in asked.option.ignore or []}
+    wanted = [
+        (here / "plain_clients", "topics that a client sent to", 2 * len(CLIENTS)),
+        (here / "drop_ins", "checks of drop-in programs", 8 * len(DROP_INS)),
+        (here / "plain_clients", "sequences that obeyed", 58),
+    ]
     printed = asked.pluginmanager.getplugin("terminalreporter")
     printed.ensure_newline()
-    for what, count in wanted.items():
+    for folder, what, count in wanted:
+        if folder in ignored or not given & {here, folder}:
+            continue
         is_right = RAN[what] == count > 0
         told = f"{RAN[what]} {what}, wanted {count}"
         printed.write_line(told if is_right else f"FAILED: {told}", red=not is_right)

@@ -120,7 +120,7 @@ fn a_plain_producers_record_in_an_internal_topic_is_found() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn one_foreign_record_is_found_outside_the_sample_of_a_large_changelog() -> TestResult {
     let java = Rule::named("murmur2").ok_or("no rule")?;
     let mut topic = Topic::new("changelog", 6)?;

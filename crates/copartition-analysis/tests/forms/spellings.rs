@@ -46,7 +46,7 @@ fn letter_case_and_leading_zeros_are_notices_in_every_question() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn five_trimmed_keys_among_very_many_are_all_found() -> TestResult {
     let padded = (0..60_000).map(|id| format!("{id:<8}").into());
     let both = java_topic(padded.chain((0..5).map(|id| id.to_string().into())))?;
@@ -175,7 +175,7 @@ fn a_single_long_written_in_both_byte_orders_is_found() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn ids_of_a_shard_and_a_counter_are_not_taken_for_two_byte_orders() -> TestResult {
     for (shards, counters) in [(0..16, 0..100), (1..17, 1..20), (0..3, 0..5), (1..200, 1..200)] {
         let pairs = Vec::from_iter(
@@ -193,7 +193,7 @@ fn ids_of_a_shard_and_a_counter_are_not_taken_for_two_byte_orders() -> TestResul
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn sequential_ids_are_not_taken_for_two_byte_orders_or_c_strings() -> TestResult {
     let serializers: [Serializer; 8] = [
         |id| id.to_be_bytes().into(),

@@ -241,7 +241,7 @@ fn few_keys_on_two_partitions_each_are_not_called_ignored() -> TestResult {
 
 /// This is the measurement behind `FEW_KEYS_BITS`.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn two_hashes_are_never_said_to_ignore_the_keys() -> TestResult {
     let grown =
         [(2, 3), (2, 4), (3, 4), (6, 8)].map(|(old, new)| [("murmur2", old), ("murmur2", new)]);

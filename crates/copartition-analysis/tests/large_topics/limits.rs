@@ -186,7 +186,7 @@ fn one_misplaced_window_keeps_an_internal_topic_from_passing() -> TestResult {
 
 /// The inference hashes at most 8 MiB of keys with every rule.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn long_keys_are_all_checked_on_both_sides_of_the_hashing_limit() -> TestResult {
     for keys in [2_000, 8_000] {
         let records = (0..keys).map(|number| {
@@ -230,7 +230,7 @@ fn shares_are_marked_as_estimates_if_records_fit_two_rules() -> TestResult {
 
 /// Each earlier count is one proposed rule, and the topic's own count is another.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_producer_that_comes_after_8_proposed_rules_is_found() -> TestResult {
     for earlier_counts in [6..12, 2..12] {
         let write = |producer, keys| (0..keys).map(move |id| Record::new(producer, user_key(id)));

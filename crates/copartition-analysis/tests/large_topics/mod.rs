@@ -1,6 +1,6 @@
 //! Compares the results for topics whose keys do not fit in memory with a brute-force count.
 //!
-//! Each scenario runs with 6,000 keys and little memory. `--full` repeats it with 250,000 keys and
+//! Each scenario runs with 6,000 keys and little memory. `scale` repeats it with 250,000 keys and
 //! default options. `--all` adds 200,000 keys with little memory, and 2 million keys with default
 //! options, which even `split-keys` cannot store. `SEED=7` draws other topics.
 
@@ -51,7 +51,7 @@ macro_rules! test_at_each_scale {
             }
 
             #[test]
-            #[ignore = "is slow: `cargo xtask test --full` runs it"]
+            #[ignore = "is slow: the suite `scale` runs it"]
             fn with_default_options() -> TestResult {
                 $module::$scenario(DEFAULT_OPTIONS)
             }

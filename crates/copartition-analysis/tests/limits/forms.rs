@@ -70,7 +70,7 @@ fn the_largest_forms_are_compared_among_more_than_64() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn duplicates_among_more_than_100000_keys_are_a_marked_estimate() -> TestResult {
     for (ids, is_estimate) in [(50_000, false), (120_000, true)] {
         let totals = split_totals(user_keys(0..ids).flat_map(|id| [format!("\"{id}\""), id]))?;

@@ -15,7 +15,7 @@ fn explained_counts(identified: &Identified) -> Vec<u32> {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_rare_producer_is_found_beyond_the_256_scored_keys() -> TestResult {
     for keys in [250, 5000] {
         let mut rows = place("murmur2", 12, user_keys(30..keys))?;
@@ -26,7 +26,7 @@ fn a_rare_producer_is_found_beyond_the_256_scored_keys() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn an_earlier_count_is_named_only_among_the_1024_largest() -> TestResult {
     for (partitions, is_named) in [(160, true), (1120, true), (3001, false)] {
         let mut rows = place("murmur2", 101, user_keys(0..200))?;
@@ -39,7 +39,7 @@ fn an_earlier_count_is_named_only_among_the_1024_largest() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn records_beyond_six_explanations_stay_unexplained() -> TestResult {
     for (periods, is_explained) in [(6, true), (10, false)] {
         let mut rows = Vec::new();
@@ -54,7 +54,7 @@ fn records_beyond_six_explanations_stay_unexplained() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_times_of_a_fault_cover_more_than_4096_occurrences() -> TestResult {
     for keys in [4000, 9000] {
         let mut rows = place("murmur2", 12, user_keys(0..keys))?;
@@ -117,7 +117,7 @@ fn labels_are_compared_by_their_first_1000_bytes() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_split_key_that_is_too_long_to_hash_is_a_fault() -> TestResult {
     for length in [MAX_HASHED_KEY_BYTES, 2 * MAX_HASHED_KEY_BYTES] {
         let mut rows = place("murmur2", 3, user_keys(0..100))?;
@@ -132,7 +132,7 @@ fn a_split_key_that_is_too_long_to_hash_is_a_fault() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_key_on_more_than_1000_partitions_keeps_its_records() -> TestResult {
     for partitions in [1000, 3000] {
         let mut rows = place("murmur2", partitions, user_keys(0..9000))?;

@@ -20,7 +20,7 @@ fn misplace(keys: impl Iterator<Item = String>) -> TestResult<Vec<Row>> {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn find_counts_the_records_that_it_does_not_list() -> TestResult {
     for records in [MAX_LISTED_RECORDS, 2 * MAX_LISTED_RECORDS] {
         let mut find = FindOptions::default().start(Some(b"user-3"), count(6)?)?;
@@ -45,7 +45,7 @@ fn verify_checks_the_records_after_the_4096_that_vote() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn verify_counts_the_records_whose_keys_it_cannot_list() -> TestResult {
     let key = "x".repeat(MAX_LISTED_BYTES / 8000);
     for (records, is_truncated) in [(7990, false), (16_000, true)] {
@@ -84,7 +84,7 @@ fn split_keys_counts_a_key_on_more_than_64_partitions() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn watch_counts_every_record_of_a_full_backlog() -> TestResult {
     for (records, is_full) in [(19_999, false), (50_000, true)] {
         let mut watcher =
@@ -103,7 +103,7 @@ fn watch_counts_every_record_of_a_full_backlog() -> TestResult {
 
 /// The two clients differ for the half of the hashes that has the sign bit.
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn plan_has_the_same_expected_share_if_it_samples_the_hashes() -> TestResult {
     for partitions in [4_194_301, 100_000_007] {
         let options = PlanOptions {
@@ -157,7 +157,7 @@ fn count_hints(topics: &[(&str, u32)], keys: usize, cluster_topics: usize) -> Te
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn scan_finds_the_differing_topic_from_a_sample_of_its_keys() -> TestResult {
     let topics = [("murmur2", 12), ("murmur2", 12), ("crc32", 12)];
     for (keys, cluster_topics) in [(64, 3), (4096, 3), (10_000, 3), (1000, 20_000)] {
@@ -167,7 +167,7 @@ fn scan_finds_the_differing_topic_from_a_sample_of_its_keys() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn scan_has_a_hint_for_each_of_more_than_16_groups() -> TestResult {
     for groups in [16, 40] {
         let topics: Vec<_> = (6..).take(groups).map(|partitions| ("murmur2", partitions)).collect();
@@ -191,7 +191,7 @@ fn keys_for_rejects_more_keys_than_fit_in_memory() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn check_config_rejects_too_many_producers_or_settings() {
     let check = |settings: Vec<String>| {
         CheckConfigOptions { settings, target_partitioner: None }.run("quarkus")

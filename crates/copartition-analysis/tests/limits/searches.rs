@@ -18,7 +18,7 @@ fn place_by_part(pairs: impl Iterator<Item = (String, Vec<u8>)>) -> TestResult<V
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_majority_of_more_than_64_keys_names_a_tool() -> TestResult {
     for keys in [60, 3000] {
         // The keys without the tool's format come first, also in sorted order.
@@ -53,7 +53,7 @@ fn a_split_inner_key_is_found_beyond_256_keys_and_16_mib() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn watch_infers_the_main_partitioner_of_more_than_5000_keys() -> TestResult {
     for keys in [5000, 40_000] {
         let mut rows = place("murmur2", 12, user_keys(0..keys / 5))?;
@@ -71,7 +71,7 @@ fn watch_infers_the_main_partitioner_of_more_than_5000_keys() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_format_is_recognized_by_one_of_64_other_partition_counts() -> TestResult {
     for (partitions, is_found) in [(101 + 64, true), (401, false)] {
         // Without the last partition, the records themselves do not suggest their count.
@@ -85,7 +85,7 @@ fn a_format_is_recognized_by_one_of_64_other_partition_counts() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn a_hashed_part_is_named_up_to_12_bytes_or_4_separators() -> TestResult {
     let find_formula = |part: &dyn Fn(usize) -> String, rest: &str| -> TestResult<_> {
         let pairs = (0..200).map(|id| (part(id), format!("{}{rest}{id}", part(id)).into_bytes()));
@@ -138,7 +138,7 @@ fn check_config_reads_8_nested_maps_and_moderately_padded_code() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn an_added_avro_field_is_found_after_the_16_shortest_payloads() -> TestResult {
     for (lengths, ids) in [(16, 80), (40, 80)] {
         // The first schema has a string, and the second one adds a string of 60 bytes.
@@ -161,7 +161,7 @@ fn an_added_avro_field_is_found_after_the_16_shortest_payloads() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn the_empty_key_keeps_its_records_on_more_than_65536_partitions() -> TestResult {
     for partitions in [65_536, 150_000] {
         let rows = (0..partitions).map(|partition| Row::new("", Some(partition)));

@@ -42,7 +42,7 @@ fn estimated_keys_never_exceed_the_records() -> TestResult {
 }
 
 #[test]
-#[ignore = "is slow: `cargo xtask test --full` runs it"]
+#[ignore = "is slow: the suite `scale` runs it"]
 fn half_a_million_keys_are_counted_exactly() -> TestResult {
     for (keys, is_exact) in [(500_000, true), (1_000_000, false)] {
         let spread = analyze(SpreadOptions::default().start(count(1000)?)?, unique_rows(keys))?;

@@ -55,9 +55,12 @@ def test_importing_the_package_imports_no_tool() -> None:
     assert not imported & {"duckdb", "numpy", "pandas", "polars", "pyarrow"}
 
 
-def test_a_strict_checker_agrees_with_the_modules_and_their_tests(tmp_path: Path) -> None:
+def test_a_strict_checker_agrees_with_the_modules_and_their_tests(
+    tmp_path: Path, request: pytest.FixtureRequest
+) -> None:
+    tests = sorted({str(item.path) for item in request.session.items})
     modules = [argument for module in MODULES for argument in ("-m", module.__name__)]
-    for checked in (modules, [str(TESTS), str(TESTS.parent / "conftest.py")]):
+    for checked in (modules, [*tests, str(TESTS.parent / "conftest.py")]):
         mypy = [sys.executable, "-m", "mypy", "--strict", *checked]
         done = subprocess.run(mypy, cwd=tmp_path, capture_output=True, text=True, check=False)
         assert "Success: no issues found in" in done.stdout, done.stdout

@@ -1,4 +1,4 @@
-"""The recipes of docs/columns/ for DataFusion, Dask and Ray, with what the real clients answer."""
+"""The recipes of docs/columns/ for Dask and Ray, with what the real clients answer."""
 
 import logging
 import re
@@ -8,7 +8,6 @@ from typing import Any
 
 import dask
 import dask.dataframe
-import datafusion
 import pandas
 import pyarrow  # type: ignore[import-untyped]
 import pytest
@@ -48,18 +47,6 @@ def column(request: pytest.FixtureRequest, columns: list[Any]) -> Any:
 def table_of(column: Any) -> Any:
     keys = pyarrow.array(column.keys, pyarrow.binary())
     return pyarrow.table({"row": range(len(keys)), "key": keys})
-
-
-def test_datafusion_places_as_the_client(column: Any) -> None:
-    place = copartition.Partitioner(column.client, 12).partition_batch
-    function = datafusion.udf(
-        place, [pyarrow.binary()], pyarrow.int32(), "immutable", "kafka_partition"
-    )
-    context = datafusion.SessionContext()
-    context.register_udf(function)
-    context.from_arrow(table_of(column), "keys")
-    placed = context.sql("SELECT kafka_partition(key) AS p FROM keys ORDER BY row").to_pydict()
-    assert placed["p"] == column.expected
 
 
 def test_dask_places_as_the_client(column: Any) -> None:
