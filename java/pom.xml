@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.github.copartition</groupId>
   <artifactId>copartition</artifactId>
-  <version>0.4.0</version> <!-- `cargo xtask version` writes this version of copartition. -->
+  <version>0.4.1</version> <!-- `cargo xtask version` writes this version of copartition. -->
 
   <name>copartition</name>
   <description>Kafka partitioners: the partition each client gives a key, bit for bit</description>

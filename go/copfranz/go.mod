@@ -3,7 +3,7 @@ module github.com/copartition/copartition/go/copfranz
 go 1.27
 
 require (
-	github.com/copartition/copartition/go v0.4.0
+	github.com/copartition/copartition/go v0.4.1
 	github.com/twmb/franz-go v1.6.0
 )
 

@@ -3,7 +3,7 @@ module github.com/copartition/copartition/go/copkafka
 go 1.27
 
 require (
-	github.com/copartition/copartition/go v0.4.0
+	github.com/copartition/copartition/go v0.4.1
 	github.com/segmentio/kafka-go v0.4.1
 )
 

@@ -4,7 +4,7 @@ go 1.27
 
 require (
 	github.com/IBM/sarama v1.40.0
-	github.com/copartition/copartition/go v0.4.0
+	github.com/copartition/copartition/go v0.4.1
 )
 
 require (

@@ -20,7 +20,9 @@ def test_the_wheel_has_the_licenses_and_one_sbom() -> None:
     [notices] = (path for path in paths if path.name == "LICENSE-THIRD-PARTY")
     assert "Crate: pyo3 " in notices.read_text("utf-8")
     [sbom] = (json.loads(path.read_bytes()) for path in paths if "sboms" in path.parts)
-    assert sbom["metadata"]["component"]["version"] == copartition.__version__
+    root = sbom["metadata"]["component"]
+    assert (root["name"], root["version"]) == ("copartition", copartition.__version__)
+    assert root["purl"] == f"pkg:pypi/copartition@{copartition.__version__}"
     assert "pyo3" in {component["name"] for component in sbom["components"]}
     assert "file:///" not in str(sbom)
 

@@ -17,23 +17,36 @@ pub struct Package {
     pub features: &'static str,
     /// The directory in which both files are committed.
     pub directory: &'static str,
+    /// The package URL of what users install, without the version.
+    pub purl: &'static str,
 }
 
-pub const C: Package = Package::new("copartition-capi", "crates/copartition-capi/package");
+pub const C: Package = Package::new(
+    "copartition-capi",
+    "crates/copartition-capi/package",
+    "pkg:generic/libcopartition",
+);
+/// The same executable is released on PyPI, on npm and in an archive, so its URL names no registry.
 pub const CLI: Package = Package {
     features: "librdkafka",
-    ..Package::new("copartition-cli", "crates/copartition-cli/package")
+    ..Package::new(
+        "copartition-cli",
+        "crates/copartition-cli/package",
+        "pkg:generic/copartition-cli",
+    )
 };
-pub const NODE: Package = Package::new("copartition-node", "node");
+pub const JAVA: Package =
+    Package::new("copartition-embed", "java", "pkg:maven/io.github.copartition/copartition");
+pub const NODE: Package = Package::new("copartition-node", "node", "pkg:npm/copartition");
 
 pub const ALL: [Package; 7] = [
     C,
     CLI,
-    Package::new("copartition-copier", "copier"),
-    Package::new("copartition-embed", "go"),
-    Package::new("copartition-embed", "java"),
+    Package::new("copartition-copier", "copier", "pkg:pypi/copartition-copier"),
+    Package::new("copartition-embed", "go", "pkg:golang/github.com/copartition/copartition/go"),
+    JAVA,
     NODE,
-    Package::new("copartition-python", "python"),
+    Package::new("copartition-python", "python", "pkg:pypi/copartition"),
 ];
 
 /// A crate whose code is in a package.
@@ -46,8 +59,8 @@ pub struct LinkedCrate {
 }
 
 impl Package {
-    const fn new(crate_name: &'static str, directory: &'static str) -> Self {
-        Self { crate_name, features: "", directory }
+    const fn new(crate_name: &'static str, directory: &'static str, purl: &'static str) -> Self {
+        Self { crate_name, features: "", directory, purl }
     }
 
     /// Copies our own licenses, and the package's notices file and SBOM, into a directory.

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use crate::error::{Error, Result};
 use crate::files::{read, write};
 use crate::json::{array_items, as_str, parse_json};
-use crate::packages::{self, CLI};
+use crate::packages::{self, CLI, JAVA, Package};
 use crate::process::{capture_stdout, run};
 use crate::tool_versions::ToolVersions;
 use crate::workspace::Workspace;
@@ -29,12 +29,14 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
         let file = format!("{}/{FILE_NAME}", package.directory);
         let crates = package.list_linked_crates(workspace)?;
         let mut linked: BTreeSet<String> = crates.into_iter().map(|linked| linked.id).collect();
-        let librdkafka = (package.crate_name == CLI.crate_name).then(librdkafka).transpose()?;
-        linked.extend(librdkafka.iter().map(component_id));
+        let foreign = foreign_components(workspace, &package)?;
+        linked.extend(foreign.iter().map(component_id));
+        let root = root_component(&package, &linked);
 
         let committed = read(&workspace.path(&file)).and_then(|text| parse_json(&text));
-        let listed = components(&committed.unwrap_or_default()).map(component_id).collect();
-        if linked == listed {
+        let committed = committed.unwrap_or_default();
+        let listed = array_items(&committed["components"]).map(component_id).collect();
+        if linked == listed && committed["metadata"]["component"] == root {
             continue;
         }
 
@@ -48,7 +50,7 @@ pub fn generate(workspace: &Workspace, check: bool) -> Result {
             Some(sboms) => sboms,
             None => cached_sboms.insert(run_tool(workspace)?),
         };
-        let sbom = normalize(&sboms[package.crate_name], &linked, librdkafka);
+        let sbom = normalize(&sboms[package.crate_name], root, &linked, foreign);
         write(&workspace.path(&file), format!("{sbom:#}\n"))?;
     }
     Ok(())
@@ -76,13 +78,20 @@ fn run_tool(workspace: &Workspace) -> Result<BTreeMap<String, Value>> {
 }
 
 /// Returns the tool's SBOM without what describes this run, and with only the `linked` components.
+/// The `root` contains the crate that the tool described, and the `foreign` components.
 ///
 /// The tool's references contain the path of the checkout. It also enables the features of the
 /// whole workspace, and so lists crates that the package does not contain.
-fn normalize(generated: &Value, linked: &BTreeSet<String>, extra: Option<Value>) -> Value {
+fn normalize(
+    generated: &Value,
+    root: Value,
+    linked: &BTreeSet<String>,
+    foreign: Vec<Value>,
+) -> Value {
     let mut new_references = BTreeMap::new();
     let mut kept = Vec::new();
-    for component in components(generated) {
+    let our_crate = &generated["metadata"]["component"];
+    for component in once(our_crate).chain(array_items(&generated["components"])) {
         let id = component_id(component);
         if linked.contains(&id) {
             let mut copy = component.clone();
@@ -95,15 +104,16 @@ fn normalize(generated: &Value, linked: &BTreeSet<String>, extra: Option<Value>)
     }
 
     let rename = |reference: &Value| new_references.get(as_str(reference));
-    let dependencies: Vec<Value> = array_items(&generated["dependencies"])
+    let mut dependencies: Vec<Value> = array_items(&generated["dependencies"])
         .filter_map(|entry| {
             let depends_on: Vec<_> = array_items(&entry["dependsOn"]).filter_map(rename).collect();
             Some(json!({ "ref": rename(&entry["ref"])?, "dependsOn": depends_on }))
         })
         .collect();
 
-    let root = kept.remove(0);
-    kept.extend(extra);
+    let contents: Vec<String> = once(our_crate).chain(&foreign).map(component_id).collect();
+    dependencies.insert(0, json!({ "ref": root["bom-ref"], "dependsOn": contents }));
+    kept.extend(foreign);
     json!({
         "bomFormat": generated["bomFormat"],
         "specVersion": generated["specVersion"],
@@ -114,18 +124,57 @@ fn normalize(generated: &Value, linked: &BTreeSet<String>, extra: Option<Value>)
     })
 }
 
-/// Returns the component for the C library in the released CLI, which cargo does not know. Releases
-/// link the prebuilt copy from the Go module confluent-kafka-go, so its package URL is that module's.
-fn librdkafka() -> Result<Value> {
-    let module = ToolVersions::load()?.go.librdkafka;
-    let version = module.rsplit("@v").next();
-    let purl = format!("pkg:golang/{module}");
-    Ok(json!({ "type": "library", "name": "librdkafka", "version": version, "purl": purl }))
+/// Returns the component for the package that users install. Its version is that of its crate in
+/// `linked`, because this program still has the old one during `cargo xtask version`.
+fn root_component(package: &Package, linked: &BTreeSet<String>) -> Value {
+    let name = format!("{} ", package.crate_name);
+    let version = linked.iter().find_map(|id| id.strip_prefix(&name)).unwrap_or_default();
+    let prefix = if package.directory == "go" { "v" } else { "" };
+    let version = format!("{prefix}{version}");
+    let mut root = library_component(package.purl, &version, env!("CARGO_PKG_LICENSE"));
+    // Its name and version can be those of one of its crates.
+    root["bom-ref"] = root["purl"].clone();
+    root
 }
 
-/// Returns an SBOM's own component, followed by those that it contains.
-fn components(sbom: &Value) -> impl Iterator<Item = &Value> {
-    once(&sbom["metadata"]["component"]).chain(array_items(&sbom["components"]))
+/// Returns the components of a package that cargo does not know.
+fn foreign_components(workspace: &Workspace, package: &Package) -> Result<Vec<Value>> {
+    if package.purl == CLI.purl {
+        // Releases link the prebuilt copy from confluent-kafka-go, so the URL is that Go module's.
+        let module = ToolVersions::load()?.go.librdkafka;
+        let version = module.rsplit("@v").next().unwrap_or_default();
+        let mut librdkafka = library_component("pkg:generic/librdkafka", version, "BSD-2-Clause");
+        librdkafka["purl"] = json!(format!("pkg:golang/{module}"));
+        return Ok(vec![librdkafka]);
+    }
+    if package.purl == JAVA.purl {
+        let pom = read(&workspace.path("java/pom.xml"))?;
+        let version = pom.split(['<', '>']).skip_while(|part| *part != "endive.version").nth(1);
+        let version = version.ok_or("java/pom.xml has no endive.version")?;
+        let endive = ["pkg:maven/run.endive/runtime", "pkg:maven/run.endive/wasm"];
+        return Ok(endive.map(|purl| library_component(purl, version, "Apache-2.0")).into());
+    }
+    Ok(Vec::new())
+}
+
+/// Returns the component for a package URL without a version.
+fn library_component(purl: &str, version: &str, license: &str) -> Value {
+    let path = purl.split_once('/').map_or(purl, |(_, path)| path);
+    let mut component = json!({
+        "type": "library",
+        "name": path,
+        "version": version,
+        "purl": format!("{purl}@{version}"),
+        "licenses": [{ "expression": license }],
+    });
+    if let Some((group, name)) = path.split_once('/')
+        && purl.starts_with("pkg:maven/")
+    {
+        component["group"] = json!(group);
+        component["name"] = json!(name);
+    }
+    component["bom-ref"] = json!(component_id(&component));
+    component
 }
 
 /// Returns `NAME VERSION`.

@@ -4,12 +4,18 @@
 use std::sync::OnceLock;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use chrono::{DateTime, Datelike, Timelike};
+use jiff::SignedDuration;
+use jiff::civil::{self, DateTime};
+use jiff::fmt::temporal::Pieces;
 
 use super::parse_unsigned;
 use crate::error::Error;
 
 const MILLIS_PER_DAY: i64 = 86_400_000;
+
+/// The start of 1970. Times are counted from it as civil times, because jiff's `Timestamp` ends
+/// before 9999-12-31, which is a common value for "never".
+const EPOCH: DateTime = civil::datetime(1970, 1, 1, 0, 0, 0, 0);
 
 /// Parses a time option, and returns milliseconds since 1970. The text is an age, such as `90s`,
 /// `30m`, `1h` or `2d` before now, a date that [`parse_timestamp`] accepts, or an integer in
@@ -158,20 +164,17 @@ pub fn parse_timestamp(text: &str) -> Result<i64, Error> {
 }
 
 /// Formats milliseconds since 1970 as an RFC 3339 time in UTC. A client can send any 64 bits as a
-/// timestamp, so a value beyond chrono's range of about 262,000 years is printed as an integer.
+/// timestamp, so a value outside the years -9999 to 9999 is printed as an integer.
 pub fn format_timestamp(milliseconds: i64) -> String {
-    let Some(time) = DateTime::from_timestamp_millis(milliseconds) else {
+    let Ok(time) = EPOCH.checked_add(SignedDuration::from_millis(milliseconds)) else {
         return milliseconds.to_string();
     };
-    // chrono's own formats put a plus sign before a year above 9999.
-    let (year, month, day) = (time.year(), time.month(), time.day());
-    let (hour, minute, second) = (time.hour(), time.minute(), time.second());
-    let millis = time.timestamp_subsec_millis();
-    format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z")
+    // jiff's own format gives a negative year six digits.
+    format!("{:04}-{:02}-{:02}T{:.3}Z", time.year(), time.month(), time.day(), time.time())
 }
 
-/// Parses an RFC 3339 time whose time of day, seconds or offset may be omitted. The missing pieces
-/// are filled in first, because chrono accepts only the complete form.
+/// Parses an RFC 3339 time whose time of day, seconds or offset may be omitted. The shape is checked
+/// first, because jiff also accepts the other forms of ISO 8601, such as `2026-11-30T02`.
 fn parse_rfc_3339(text: &str) -> Option<i64> {
     let (date, rest) = text.split_at_checked("2026-11-30".len())?;
     let (time, offset) = match rest.find(['Z', 'z', '+', '-']) {
@@ -179,9 +182,30 @@ fn parse_rfc_3339(text: &str) -> Option<i64> {
         None if rest.is_empty() => ("T00:00", "Z"),
         None => (rest, "Z"),
     };
-    let seconds = if time.len() == "T02:10".len() { ":00" } else { "" };
-    let complete = [date, time, seconds, offset].concat();
-    Some(DateTime::parse_from_rfc3339(&complete).ok()?.timestamp_millis())
+    let time = time.strip_prefix(['T', 't', ' '])?;
+    let (clock, fraction) = time.split_once('.').unwrap_or((time, "0"));
+
+    let shape = |part: &str| part.replace(|character: char| character.is_ascii_digit(), "0");
+    let is_rfc_3339 = shape(date) == "0000-00-00"
+        && (shape(time) == "00:00" || shape(clock) == "00:00:00")
+        && fraction.bytes().all(|byte| byte.is_ascii_digit())
+        && matches!(shape(offset).as_str(), "Z" | "z" | "+00:00" | "-00:00");
+    if !is_rfc_3339 {
+        return None;
+    }
+
+    let seconds = if clock.len() == "02:10".len() { ":00" } else { "" };
+    let complete = format!("{date}T{clock}{seconds}.{fraction:.3}{offset}");
+    let pieces = Pieces::parse(&complete).ok()?;
+    let offset_millis = i64::from(pieces.to_numeric_offset()?.seconds()) * 1000;
+    if offset_millis.abs() >= MILLIS_PER_DAY {
+        return None;
+    }
+
+    let local = pieces.date().to_datetime(pieces.time()?).duration_since(EPOCH);
+    // jiff reads a leap second as the second before it.
+    let leap_millis = if clock.ends_with(":60") { 1000 } else { 0 };
+    Some(i64::try_from(local.as_millis()).ok()? + leap_millis - offset_millis)
 }
 
 #[cfg(test)]
@@ -218,16 +242,21 @@ mod tests {
             ("2000-02-29T00:00Z", 951_782_400_000),
             ("2000-02-29T00:01", 951_782_460_000),
             ("2000-02-29T01:00+01:00", 951_782_400_000),
+            ("2000-02-29T00:00:00.123456789012Z", 951_782_400_123),
+            ("9999-12-31T23:59:59Z", 253_402_300_799_000),
         ] {
             assert_eq!(parse_timestamp(text).ok(), Some(expected), "{text}");
         }
     }
 
     #[test]
-    fn timestamps_in_microseconds_or_nanoseconds_can_be_formatted() {
-        assert_eq!(format_timestamp(1_796_004_608_500_000), "58883-02-13T09:01:40.000Z");
-        assert_eq!(format_timestamp(1_796_004_608_500_000_000), "1796004608500000000");
-        assert_eq!(format_timestamp(i64::MIN), i64::MIN.to_string());
+    fn timestamp_outside_the_years_with_four_digits_is_formatted_as_its_number() {
+        let (first, last) = (-377_705_116_800_000, 253_402_300_799_999);
+        assert_eq!(format_timestamp(first), "-9999-01-01T00:00:00.000Z");
+        assert_eq!(format_timestamp(last), "9999-12-31T23:59:59.999Z");
+        for time in [i64::MIN, first - 1, last + 1, 1_796_004_608_500_000, i64::MAX] {
+            assert_eq!(format_timestamp(time), time.to_string());
+        }
     }
 
     #[test]

@@ -5,7 +5,7 @@
 use std::fmt::NumBuffer;
 use std::io::Write;
 
-use chrono::{DateTime, Datelike};
+use jiff::SignedDuration;
 use parquet::basic::{ConvertedType, LogicalType, TimeUnit, Type};
 use parquet::column::reader::{ColumnReader, ColumnReaderImpl};
 use parquet::data_type::{ByteArray, DataType};
@@ -13,6 +13,7 @@ use parquet::errors::ParquetError;
 use parquet::schema::types::ColumnDescriptor;
 
 use super::row::Cell;
+use super::timestamp::EPOCH;
 
 const SECONDS_PER_DAY: i64 = 86_400;
 
@@ -271,11 +272,14 @@ fn format_uuid<'a>(bytes: &[u8], text: &'a mut Vec<u8>) -> Cell<'a> {
     Cell::Text(text)
 }
 
-/// Formats a number of days since 1970 as a date in the empty buffer `text`.
+/// Formats a number of days since 1970 as a date in the empty buffer `text`. A date outside the
+/// years -9999 to 9999 is written as that number.
 fn format_date(days: i64, text: &mut Vec<u8>) -> Cell<'_> {
-    let seconds = days.saturating_mul(SECONDS_PER_DAY);
-    let date = DateTime::from_timestamp(seconds, 0).unwrap_or_default();
-    let _ = write!(text, "{:04}-{:02}-{:02}", date.year(), date.month(), date.day());
+    let age = SignedDuration::from_secs(days.saturating_mul(SECONDS_PER_DAY));
+    let _ = match EPOCH.checked_add(age) {
+        Ok(date) => write!(text, "{:04}-{:02}-{:02}", date.year(), date.month(), date.day()),
+        Err(_) => write!(text, "{days}"),
+    };
     Cell::Text(text)
 }
 

@@ -1,16 +1,19 @@
 //! Parses timestamps as dump tools and spreadsheets write them.
 //!
-//! The parser is written by hand because with chrono each record would have to try one pattern per
+//! The parser is written by hand because with jiff each record would have to try one pattern per
 //! spelling.
 
-use chrono::NaiveDate;
 use copartition_analysis::{epoch_to_millis, fractional_epoch_to_millis};
+use jiff::civil::{self, Date};
 
 use super::row::parse_digits;
 
 /// The days of the years 2000 to 2099 as a spreadsheet counts them. Read as milliseconds, they
 /// would be in 1970.
 pub(super) const SPREADSHEET_DAYS: std::ops::Range<i64> = 36_526..73_051;
+
+/// The day from which timestamps are counted.
+pub(super) const EPOCH: Date = civil::date(1970, 1, 1);
 
 /// The number of digits of a time in milliseconds since 1970, for the years 2001 to 2286.
 const MILLISECOND_DIGITS: usize = 13;
@@ -238,10 +241,9 @@ fn parse_date(texts: [&[u8]; 2], order: Option<DateOrder>) -> Option<i64> {
 }
 
 /// Converts a year, a month and a day to milliseconds since 1970; `None` if there is no such date.
-fn date_to_millis(parts: [u64; 3]) -> Option<i64> {
-    let [year, month, day] = parts.map(|part| u16::try_from(part).ok());
-    let date = NaiveDate::from_ymd_opt(year?.into(), month?.into(), day?.into())?;
-    Some(date.and_hms_opt(0, 0, 0)?.and_utc().timestamp_millis())
+fn date_to_millis([year, month, day]: [u64; 3]) -> Option<i64> {
+    let date = Date::new(year.try_into().ok()?, month.try_into().ok()?, day.try_into().ok()?);
+    Some(date.ok()?.duration_since(EPOCH).as_secs() * 1000)
 }
 
 /// Converts a time of day to milliseconds; `None` if it is invalid. A minute may have a leap

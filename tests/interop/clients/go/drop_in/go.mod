@@ -4,10 +4,10 @@ go 1.27.0
 
 require (
 	github.com/IBM/sarama v1.63.0
-	github.com/copartition/copartition/go v0.4.0
-	github.com/copartition/copartition/go/copfranz v0.4.0
-	github.com/copartition/copartition/go/copkafka v0.4.0
-	github.com/copartition/copartition/go/copsarama v0.4.0
+	github.com/copartition/copartition/go v0.4.1
+	github.com/copartition/copartition/go/copfranz v0.4.1
+	github.com/copartition/copartition/go/copkafka v0.4.1
+	github.com/copartition/copartition/go/copsarama v0.4.1
 	github.com/segmentio/kafka-go v0.4.51
 	github.com/twmb/franz-go v1.22.6
 )
