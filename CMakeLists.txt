@@ -36,7 +36,8 @@ else()
   set(make_static
     sh "${PROJECT_SOURCE_DIR}/crates/copartition-capi/package/static_library.sh"
     "${PROJECT_SOURCE_DIR}/include/copartition.h")
-  set(drop_unused "LINKER:--gc-sections")
+  # A plugin that exported our functions would keep all of them.
+  set(drop_unused "LINKER:--gc-sections,--exclude-libs,libcopartition.a")
 endif()
 file(MAKE_DIRECTORY "${lib}")
 

@@ -38,10 +38,9 @@ fn main() -> Result<(), String> {
     println!("version\tlibrdkafka\t{}", librdkafka_version(&librdkafka)?);
 
     let libraries = (&librdkafka, copartition.as_ref());
-    measure(
-        "murmur2",
-        &create_candidates(libraries, "murmur2", &MURMUR2, |hash| hash & 0x7fff_ffff)?,
-    )?;
+    let mut murmur2 = create_candidates(libraries, "murmur2", &MURMUR2, |hash| hash & 0x7fff_ffff)?;
+    murmur2.extend(copartition.as_ref().map(c_java_candidate).transpose()?);
+    measure("murmur2", &murmur2)?;
     measure("crc32", &create_candidates(libraries, "crc32", &CRC32, |hash| hash)?)?;
     let absolute = |hash: u32| hash.cast_signed().unsigned_abs();
     measure("fnv1a", &create_candidates(libraries, "fnv1a-abs", &FNV1A, absolute)?)?;
@@ -167,6 +166,20 @@ fn c_hash_candidate(
         // SAFETY: the pointer and the length come from the slice `key`.
         let hash = unsafe { call(key.as_ptr().cast(), key.len()) };
         to_positive(hash) % partitions
+    }))
+}
+
+/// Returns a candidate that calls the C library's `cop_partition_java`.
+fn c_java_candidate(library: &Library) -> Result<Candidate, String> {
+    // SAFETY: copartition.h declares the function with this type.
+    let call: unsafe extern "C" fn(*const c_void, usize, i32, *mut i32) -> c_int =
+        unsafe { library.function(c"cop_partition_java")? };
+    Ok(Candidate::new("cop_partition_java", move |key| {
+        let mut partition = -1;
+        // SAFETY: the pointer and the length come from the slice `key`, and `partition` is writable.
+        let status =
+            unsafe { call(key.as_ptr().cast(), key.len(), PARTITIONS as i32, &raw mut partition) };
+        if status == 0 { partition as u32 } else { u32::MAX }
     }))
 }
 

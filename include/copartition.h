@@ -1,10 +1,9 @@
 /*
- * copartition 0.4.0: computes the partition that a Kafka client chooses for a key, bit for bit.
+ * copartition 0.4.1: computes the partition that a Kafka client chooses for a key, bit for bit.
  *
  *     const char *key = "user-3";
- *     const cop_partitioner *java = cop_partitioner_find("java");
  *     int32_t partition; // The topic has 6 partitions.
- *     cop_status status = cop_partition(java, key, strlen(key), 6, &partition);
+ *     cop_status status = cop_partition_java(key, strlen(key), 6, &partition);
  *     if (status != COP_STATUS_OK) {
  *         fprintf(stderr, "%s\n", cop_status_message(status));
  *     } else if (partition == COP_UNASSIGNED) {
@@ -12,6 +11,8 @@
  *     } else {
  *         printf("%d\n", (int)partition); // 5
  *     }
+ *
+ * For another client, pass cop_partitioner_find("librdkafka") or another name to cop_partition.
  *
  * Keys      Pass the serialized key as a pointer and a length. A NULL pointer is a null key, and a
  *           non-NULL pointer with length 0 is an empty key. Clients can treat the two differently.
@@ -130,6 +131,19 @@ extern "C" {
 #endif // __cplusplus
 
 /**
+ * Computes the partition to which Kafka's Java client sends a key:
+ * `(murmur2(key) & 0x7fffffff) % partitions`.
+ *
+ * The arguments, the result and the status are those of cop_partition for "java", so a null key
+ * gives COP_UNASSIGNED. A static program that calls only this function links no table of clients.
+ */
+COP_NODISCARD
+cop_status cop_partition_java(const void *key,
+                              size_t len,
+                              int32_t partitions,
+                              int32_t *out);
+
+/**
  * Looks up a partitioner by the name of a client, a setting or a hash rule.
  *
  * `name` has the form `client[@version][:setting]`, with the names that the client itself uses:
@@ -143,8 +157,7 @@ extern "C" {
 const cop_partitioner *cop_partitioner_find(const char *name);
 
 /**
- * Computes the partition to which the client sends a key. For "java", the formula is
- * `(murmur2(key) & 0x7fffffff) % partitions`.
+ * Computes the partition to which the client sends a key.
  *
  * `key` points to the `len` bytes of the serialized key. NULL is a null key, and `len` is then
  * ignored. A non-NULL pointer with `len` 0 is an empty key. `partitions` is the topic's partition
@@ -180,10 +193,10 @@ const char *cop_status_message(uint32_t status);
 /* Below: versions, partitioner details, batches, hashes, key serializers, assigners, librdkafka. */
 
 /** The version of this header. cop_version() returns the version of the linked library. */
-#define COP_VERSION "0.4.0"
+#define COP_VERSION "0.4.1"
 #define COP_VERSION_MAJOR 0
 #define COP_VERSION_MINOR 4
-#define COP_VERSION_PATCH 0
+#define COP_VERSION_PATCH 1
 
 /** Initializes a cop_round_robin: `cop_round_robin assigner = COP_ROUND_ROBIN_INIT;`. */
 #define COP_ROUND_ROBIN_INIT {0, 0}
@@ -400,6 +413,19 @@ typedef struct {
 #ifdef __cplusplus
 extern "C" {
 #endif // __cplusplus
+
+/**
+ * Computes the partition to which Kafka's Java client sends a key:
+ * `(murmur2(key) & 0x7fffffff) % partitions`.
+ *
+ * The arguments, the result and the status are those of cop_partition for "java", so a null key
+ * gives COP_UNASSIGNED. A static program that calls only this function links no table of clients.
+ */
+COP_NODISCARD
+cop_status cop_partition_java(const void *key,
+                              size_t len,
+                              int32_t partitions,
+                              int32_t *out);
 
 /**
  * Returns the version of the linked library, such as "0.1.0". COP_VERSION is the version of the

@@ -1,12 +1,17 @@
 """The C library installs into a prefix, or is built as a part of a CMake project."""
 
+import ctypes
+import re
 import shlex
+import sys
 
 import pytest
 from user import KEYS, NO_RUST, PARTITIONS, ROOT, copy_checkout
 
 EXAMPLE = ROOT / "examples/c/place_key.c"
 CONFIGURE = ["cmake", "-S", ROOT / "tests/c/cmake", "-B", "."]
+# The tables of the clients would add 600 kB.
+MAX_SIZE_WITH_ONE_CALL = 100_000
 
 
 @pytest.fixture
@@ -25,6 +30,15 @@ def cmake_builds_programs(user, *options):
     user.run(*CONFIGURE, *options)
     user.run("cmake", "--build", ".", "--parallel", "2")
     places_the_keys(user, "./place_key_shared", "./place_key_static")
+
+
+def the_plugin_is_small_and_exports_only_its_own_function(user):
+    plugin = user.folder / "libplugin.so"
+    assert ctypes.CDLL(plugin).plugin_partition(b"user-3", ctypes.c_size_t(6)) == 5
+    if sys.platform == "linux":
+        assert " cop_" not in user.run("nm", "--dynamic", "--defined-only", plugin)
+        user.run("strip", plugin)
+        assert plugin.stat().st_size < MAX_SIZE_WITH_ONE_CALL
 
 
 def links_beside_another_rust_library(user, static):
@@ -59,6 +73,17 @@ def test_pkg_config_finds_a_prefix(user, prefix):
 @pytest.mark.cmake
 def test_cmake_finds_a_prefix(user, prefix):
     cmake_builds_programs(user, f"-DCMAKE_PREFIX_PATH={prefix}")
+    the_plugin_is_small_and_exports_only_its_own_function(user)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="the flags are those of Linux's linkers")
+def test_a_static_program_with_only_javas_partition_is_small(user, prefix):
+    program = re.search(r"^// cc key\.c .*?^}", (ROOT / "README.md").read_text(), re.M | re.S)
+    (user.folder / "key.c").write_text(program[0])
+    static = [prefix / "lib/libcopartition.a", "-Wl,--gc-sections", "-pthread"]
+    user.run("cc", "-s", "key.c", f"-I{prefix}/include", *static)
+    assert user.run("./a.out") == "5\n"
+    assert (user.folder / "a.out").stat().st_size < MAX_SIZE_WITH_ONE_CALL
 
 
 @pytest.mark.cmake
@@ -68,6 +93,7 @@ def test_cmake_adds_a_checkout_as_a_subdirectory(user):
     cmake_builds_programs(user, f"-DCHECKOUT={ROOT}")
     links_beside_another_rust_library(user, "copartition/lib/libcopartition.a")
     assert "Linking" not in user.run("cmake", "--build", ".")
+    the_plugin_is_small_and_exports_only_its_own_function(user)
 
 
 @pytest.mark.cmake

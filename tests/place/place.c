@@ -110,6 +110,13 @@ static const char *place(char *line) {
         return cop_status_message(COP_STATUS_PARTITION_COUNT);
     }
     status = cop_partition(partitioner, key, (size_t)len, (int32_t)count, &partition);
+    if (status == COP_STATUS_OK && strcmp(line, "java") == 0) {
+        int32_t direct;
+        status = cop_partition_java(key, (size_t)len, (int32_t)count, &direct);
+        if (status == COP_STATUS_OK && direct != partition) {
+            return "cop_partition_java differs from cop_partition";
+        }
+    }
     if (status == COP_STATUS_REFUSED) {
         puts("refused");
     } else if (status != COP_STATUS_OK) {

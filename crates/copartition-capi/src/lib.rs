@@ -52,7 +52,7 @@ pub use keys::{
     cop_keys, cop_keys_fixed, cop_keys_i32, cop_keys_i64, cop_keys_offsets32, cop_keys_offsets64,
     cop_keys_pointers, cop_keys_set_validity,
 };
-pub use partition::{COP_UNASSIGNED, cop_partition, cop_partitioner_find};
+pub use partition::{COP_UNASSIGNED, cop_partition, cop_partition_java, cop_partitioner_find};
 pub use partitioner::{
     cop_hash, cop_partitioner_at, cop_partitioner_count, cop_partitioner_hashed_input,
     cop_partitioner_input_setting, cop_partitioner_name, cop_partitioner_version_note,

@@ -1,9 +1,10 @@
-//! The two functions that a C producer needs: it looks up a partitioner once with
-//! [`cop_partitioner_find`], and then calls [`cop_partition`] for each key.
+//! The functions that a C producer needs. For Java's partition, that is [`cop_partition_java`]. For
+//! another client's, it looks up a partitioner once with [`cop_partitioner_find`], and then calls
+//! [`cop_partition`] for each key.
 
 use core::ffi::{c_char, c_void};
 
-use copartition::{PartitionCount, Partitioner, Placement};
+use copartition::{PartitionCount, Partitioner, Placement, java_partition};
 
 use crate::c_string::borrow_str;
 use crate::status::cop_status;
@@ -11,6 +12,35 @@ use crate::status::cop_status;
 /// The result of cop_partition if the key does not determine the partition. The client or its
 /// caller then chooses a partition when the record is sent. This value is never a valid partition.
 pub const COP_UNASSIGNED: i32 = -1;
+
+/// Computes the partition to which Kafka's Java client sends a key:
+/// `(murmur2(key) & 0x7fffffff) % partitions`.
+///
+/// The arguments, the result and the status are those of cop_partition for "java", so a null key
+/// gives COP_UNASSIGNED. A static program that calls only this function links no table of clients.
+#[must_use]
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn cop_partition_java(
+    key: *const c_void,
+    len: usize,
+    partitions: i32,
+    out: *mut i32,
+) -> cop_status {
+    if out.is_null() {
+        return cop_status::NullPointer;
+    }
+    let Some(count) = PartitionCount::new(partitions.cast_unsigned()) else {
+        return cop_status::PartitionCount;
+    };
+    // SAFETY: the C caller guarantees that `key` is NULL or points to `len` readable bytes.
+    let partition = match unsafe { borrow_bytes(key, len) } {
+        Some(key) => java_partition(key, count).cast_signed(),
+        None => COP_UNASSIGNED,
+    };
+    // SAFETY: `out` was checked for NULL, and the C caller guarantees that it is writable.
+    unsafe { out.write(partition) };
+    cop_status::Ok
+}
 
 /// Looks up a partitioner by the name of a client, a setting or a hash rule.
 ///
@@ -27,8 +57,7 @@ pub unsafe extern "C" fn cop_partitioner_find(name: *const c_char) -> Option<&'s
     unsafe { borrow_str(name) }.and_then(Partitioner::find)
 }
 
-/// Computes the partition to which the client sends a key. For "java", the formula is
-/// `(murmur2(key) & 0x7fffffff) % partitions`.
+/// Computes the partition to which the client sends a key.
 ///
 /// `key` points to the `len` bytes of the serialized key. NULL is a null key, and `len` is then
 /// ignored. A non-NULL pointer with `len` 0 is an empty key. `partitions` is the topic's partition

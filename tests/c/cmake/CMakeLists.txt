@@ -11,7 +11,7 @@ elseif(URL)
   FetchContent_Declare(copartition GIT_REPOSITORY "${URL}" GIT_TAG "${COMMIT}")
   FetchContent_MakeAvailable(copartition)
 else()
-  find_package(copartition 0.4.0 CONFIG REQUIRED)
+  find_package(copartition 0.4.1 CONFIG REQUIRED)
 endif()
 
 add_executable(place_key_shared ../../../examples/c/place_key.c)
@@ -19,3 +19,6 @@ target_link_libraries(place_key_shared PRIVATE copartition::copartition)
 
 add_executable(place_key_static ../../../examples/c/place_key.c)
 target_link_libraries(place_key_static PRIVATE copartition::static)
+
+add_library(plugin MODULE plugin.c)
+target_link_libraries(plugin PRIVATE copartition::static)

@@ -7,7 +7,7 @@ use std::ptr::null;
 use copartition::Partitioner;
 use copartition_capi::{
     COP_UNASSIGNED, cop_crc32, cop_fnv1a, cop_group_partition, cop_hash, cop_kafkajs_legacy,
-    cop_murmur2, cop_partition, cop_partitioner_at, cop_partitioner_count,
+    cop_murmur2, cop_partition, cop_partition_java, cop_partitioner_at, cop_partitioner_count,
     cop_partitioner_hashed_input, cop_partitioner_input_setting, cop_partitioner_name,
     cop_partitioner_version_note, cop_status,
 };
@@ -44,6 +44,37 @@ fn partitions_match_the_vectors() {
         }
     }
     comparison.finish(MIN_PARTITION_CASES);
+}
+
+#[test]
+fn partition_java_matches_the_vectors_and_refuses_invalid_arguments() {
+    let partition_java = |key: Option<&[u8]>, partitions| {
+        let (key, len) = to_raw_key(key);
+        // SAFETY: the pointer and the length come from a slice or are NULL, and `out` is writable.
+        call_with_output(UNTOUCHED, |out| unsafe { cop_partition_java(key, len, partitions, out) })
+    };
+    let mut comparison = Comparison::default();
+    for vector in read_partition_vectors() {
+        if vector.partitioner.name() != "java" {
+            continue;
+        }
+        let key = vector.key.map(|key| Guarded::new(&key, Edge::End));
+        for (partitions, expected) in vector.results {
+            let actual = partition_java(key.as_deref(), partitions);
+            comparison.check_equal(&actual, &expected, || format!("{:02x?}", key.as_deref()));
+        }
+    }
+    comparison.finish(500);
+
+    assert_eq!(partition_java(None, 6), Ok(COP_UNASSIGNED));
+    for partitions in [0, -1, i32::MIN] {
+        for key in [None, Some(&b"user-3"[..])] {
+            assert_eq!(partition_java(key, partitions), Err(cop_status::PartitionCount));
+        }
+    }
+    // SAFETY: both pointers may be NULL.
+    let status = unsafe { cop_partition_java(null(), 0, 0, std::ptr::null_mut()) };
+    assert_eq!(status, cop_status::NullPointer);
 }
 
 #[test]
