@@ -11,9 +11,6 @@ const request = require('./request.cjs')
 /** The length in bytes of the longest key that is faster to copy here than to allocate natively. */
 const MAX_COPIED_LENGTH = 128
 
-/** The largest number of bytes that a loop copies faster than `set` and `subarray` do. */
-const MAX_LOOP_LENGTH = 40
-
 // Captured at load time, before other code can replace them. Browsers have no `Buffer`.
 const { Buffer, Uint8Array } = globalThis
 /** @type {(length: number) => Uint8Array} */
@@ -28,19 +25,10 @@ const output = asOutput(new Uint8Array(MAX_COPIED_LENGTH))
  * @param {unknown} result The key itself, or the number of its bytes in `output`.
  */
 function toBuffer(result) {
-  return typeof result === 'number' ? copy(output, result) : result
-}
-
-/**
- * Returns the first `length` bytes of `source` as a new key.
- *
- * @param {Uint8Array} source
- * @param {number} length
- */
-function copy(source, length) {
-  const bytes = allocate(length)
-  if (length > MAX_LOOP_LENGTH) bytes.set(source.subarray(0, length))
-  else for (let index = 0; index < length; index++) bytes[index] = source[index]
+  if (typeof result !== 'number') return result
+  const bytes = allocate(result)
+  if (result > request.MAX_LOOP_LENGTH) bytes.set(output.subarray(0, result))
+  else for (let index = 0; index < result; index++) bytes[index] = output[index]
   return bytes
 }
 
@@ -57,7 +45,7 @@ function createNumberSerializer(name) {
   return (number) => {
     if (typeof number === 'number' || (takesBigInt && typeof number === 'bigint')) {
       const length = request.serializeNumber(number, format)
-      if (length !== undefined) return copy(request.bytes, length)
+      if (length !== undefined) return request.copyResult(allocate(length), length)
     }
     return toBuffer(key[name](output, number))
   }
@@ -66,7 +54,7 @@ function createNumberSerializer(name) {
 /** @type {(schemaId: number, payload: unknown) => unknown} */
 function schemaIdPrefix(schemaId, payload) {
   const length = request.prefixSchemaId(schemaId, payload)
-  if (length !== undefined) return copy(request.bytes, length)
+  if (length !== undefined) return request.copyResult(allocate(length), length)
   return toBuffer(key.schemaIdPrefix(output, schemaId, payload))
 }
 

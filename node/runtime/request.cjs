@@ -10,8 +10,12 @@
 //
 // None of the user's code may run between the first write and the read of the result, because that
 // code could place another key.
+//
+// The native module keeps the buffer's address, which would dangle if the buffer were detached. So
+// neither the buffer nor a view of it may leave this file, and only functions that were captured at
+// load time may receive them.
 
-const { answer, KeyType, Outcome, Task, requestLayout } = require('#native')
+const { bindRequest, KeyType, Outcome, Task, requestLayout } = require('#native')
 
 // The enums are dictionaries to V8, so each code is read only once.
 const { Compute, PlaceUnassigned, PrefixSchemaId, SerializeNumber } = Task
@@ -21,6 +25,7 @@ const { Bytes: HAS_BYTES, Number: HAS_NUMBER, Unassigned: IS_UNASSIGNED } = Outc
 
 const layout = requestLayout()
 const buffer = new ArrayBuffer(layout.size)
+const answer = bindRequest(buffer)
 const doubles = new Float64Array(buffer)
 const bigints = new BigInt64Array(buffer)
 const words = new Uint32Array(buffer)
@@ -51,10 +56,13 @@ const TOPIC_LENGTH = layout.topicLength
 const MAX_KEY_LENGTH = bytes.length
 /** A value of the field `format` that is not the index of a format. */
 const NO_FORMAT = -1
+/** The largest number of bytes that a loop copies faster than `set` does. */
+const MAX_LOOP_LENGTH = 40
 
 // Captured at load time. They read what a key really is, whatever its own properties say.
 const { asIntN } = BigInt
 const { apply } = Reflect
+const ByteView = Uint8Array
 const { prototype } = Object.getPrototypeOf(Uint8Array)
 const { set } = prototype
 const [classOf, lengthOf] = [Symbol.toStringTag, 'length'].map(
@@ -77,7 +85,7 @@ function compute(operation, key, handle, partitions, format) {
   words[HANDLE] = handle
   words[PARTITIONS] = partitions
   words[FORMAT] = format ?? NO_FORMAT
-  answer(buffer, key)
+  answer(key)
 
   const outcome = words[OUTCOME]
   if (outcome === HAS_NUMBER) return words[RESULT]
@@ -101,7 +109,7 @@ function placeUnassigned(state, handle, partitions, nowMs, draw) {
   doubles[NOW_MS] = nowMs
   words[DRAW] = draw
   for (let index = 0; index < TOPIC_LENGTH; index++) words[TOPIC + index] = state[index]
-  answer(buffer)
+  answer()
 
   if (words[OUTCOME] !== HAS_NUMBER) return undefined
   for (let index = 0; index < TOPIC_LENGTH; index++) state[index] = words[TOPIC + index]
@@ -118,7 +126,7 @@ function serializeNumber(number, format) {
   if (!writeKey(number)) return undefined
   words[TASK] = SerializeNumber
   words[FORMAT] = format
-  answer(buffer)
+  answer()
   return words[OUTCOME] === HAS_BYTES ? words[LENGTH] : undefined
 }
 
@@ -132,8 +140,20 @@ function prefixSchemaId(schemaId, payload) {
   if (!isUint32(schemaId) || !writeKey(payload)) return undefined
   words[TASK] = PrefixSchemaId
   words[SCHEMA_ID] = schemaId
-  answer(buffer, payload)
+  answer(payload)
   return words[OUTCOME] === HAS_BYTES ? words[LENGTH] : undefined
+}
+
+/**
+ * Fills `target` with the first `length` bytes of a serializer's result, and returns it.
+ *
+ * @param {Uint8Array} target
+ * @param {number} length
+ */
+function copyResult(target, length) {
+  if (length > MAX_LOOP_LENGTH) apply(set, target, [new ByteView(buffer, layout.bytes, length)])
+  else for (let index = 0; index < length; index++) target[index] = bytes[index]
+  return target
 }
 
 /**
@@ -191,4 +211,12 @@ function writeBytes(key) {
   return true
 }
 
-module.exports = { TOPIC_LENGTH, bytes, compute, placeUnassigned, prefixSchemaId, serializeNumber }
+module.exports = {
+  MAX_LOOP_LENGTH,
+  TOPIC_LENGTH,
+  compute,
+  copyResult,
+  placeUnassigned,
+  prefixSchemaId,
+  serializeNumber,
+}

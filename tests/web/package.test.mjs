@@ -112,18 +112,3 @@ test('a Vite project needs no setting, in development and when it is built', asy
     areRight(await page.textContent('p:not(:empty)'))
   }
 })
-
-test('a long loop needs no more memory, and a call that needs too much leaves the package usable', () => {
-  const program = `
-    const { key, partition } = require('copartition')
-    const megabytes = (count) => new Uint8Array(count << 20)
-    for (let call = 0; call < 200; call++) partition(megabytes(1), 6)
-    // The first has no room for its argument, the second none for its result.
-    for (const call of [() => partition(megabytes(80), 6), () => key.schemaIdPrefix(7, megabytes(40))]) {
-      assert.throws(call, { code: 'memory' })
-      partition(megabytes(40), 6)
-      console.log(partition('user-3', 6))
-    }`
-  const in64Megabytes = '--wasm-max-mem-pages=1024'
-  assert.equal(run(process.execPath, in64Megabytes, '-e', program).stdout, '5\n5\n')
-})

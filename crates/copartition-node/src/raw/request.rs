@@ -85,7 +85,7 @@ pub enum KeyType {
     Null,
     /// The key is a `Uint8Array`.
     Bytes,
-    /// The key is a string. It is the callback's second argument, because JavaScript would take
+    /// The key is a string. It is the callback's argument, because JavaScript would take
     /// longer to write it to the request.
     Text,
     Number,
@@ -162,6 +162,11 @@ impl Request {
             }
         };
 
+        if let (Operation::Partition, Some(key)) = (operation, key)
+            && let Some(partition) = handle.partitioner.place_inline(key, count)
+        {
+            return Some(self.store_result(Some(partition)));
+        }
         let result = operation.run(key, handle, count)?.ok()?;
         Some(self.store_result(result))
     }
@@ -251,7 +256,7 @@ macro_rules! export_layout {
             pub topic_length: u32,
         }
 
-        /// Returns the layout of the buffer that `answer` takes.
+        /// Returns the layout of the buffer that `bindRequest` takes.
         #[napi(catch_unwind)]
         fn request_layout() -> RequestLayout {
             RequestLayout {
