@@ -6,16 +6,14 @@
 //!
 //! - pyo3's `PyOnceLock` and `intern!`, which `clippy.toml` forbids. Use [`OnceValue`] and this
 //!   module's [`intern!`].
-//! - The first import of a module. Use [`find_class`], or import it in [`before_fork`].
+//! - The first import of a module. Use [`find_class`] or [`find_module`].
+//!
+//! [`fork_hook`](crate::fork_hook) deals with the locks inside pyo3.
 
 use std::sync::OnceLock;
 
-use pyo3::panic::PanicException;
 use pyo3::prelude::*;
-use pyo3::types::{IntoPyDict, PyInt, PyMapping, PySequence, PyString, PyTuple, PyType};
-
-use crate::convert::draw::import_random;
-use crate::exports::sticky_cache::StickyCache;
+use pyo3::types::{PyString, PyType};
 
 /// A value that is computed on first use, without holding a lock during the computation. If several
 /// threads compute it at the same time, the first result is kept.
@@ -77,51 +75,4 @@ pub(crate) fn find_module<'py>(name: &Bound<'py, PyString>) -> PyResult<Bound<'p
     let py = name.py();
     let modules = py.import(intern!(py, "sys"))?.getattr(intern!(py, "modules"))?;
     modules.call_method1(intern!(py, "get"), (name,))
-}
-
-/// Makes Python call [`before_fork`], on the systems that can fork.
-pub(crate) fn register_hook(module: &Bound<'_, PyModule>) -> PyResult<()> {
-    let py = module.py();
-    if let Some(register) = py.import("os")?.getattr_opt("register_at_fork")? {
-        let hooks = [("before", wrap_pyfunction!(before_fork, module)?)].into_py_dict(py)?;
-        register.call((), Some(&hooks))?;
-    }
-    Ok(())
-}
-
-/// Completes each initialization that does hold a lock, or waits for the thread that has begun it.
-/// Doing this when the module is loaded would make the import several times slower.
-#[pyfunction]
-fn before_fork(py: Python<'_>) -> PyResult<()> {
-    static DONE: OnceValue<()> = OnceValue::new();
-    if DONE.get().is_none() {
-        import_random(py)?;
-        initialize_pyo3(py)?;
-        DONE.get_or_init(py, || ());
-    }
-    Ok(())
-}
-
-/// Fills each `PyOnceLock` inside pyo3 that our calls can reach, by using its feature once.
-///
-/// `python/tests/first_calls.py` has a call for each of them.
-fn initialize_pyo3(py: Python<'_>) -> PyResult<()> {
-    // Catching an exception needs this type.
-    py.get_type::<PanicException>();
-
-    // pyo3 would panic if this import failed.
-    py.import("collections.abc")?;
-    py.get_type::<PyMapping>();
-    py.get_type::<PySequence>();
-    let _ = PyTuple::empty(py).try_iter()?.size_hint();
-
-    // An argument of the wrong type gets a note.
-    let wrong_argument = [("kafka_python", 0)].into_py_dict(py)?;
-    let _ = py.get_type::<StickyCache>().call((), Some(&wrong_argument));
-
-    // pyo3 recognizes NumPy's boolean by its name, so this class stands in for it.
-    let attributes = [("__module__", "numpy")].into_py_dict(py)?;
-    let boolean = py.get_type::<PyType>().call1(("bool", (py.get_type::<PyInt>(),), attributes))?;
-    boolean.call0()?.extract::<bool>()?;
-    Ok(())
 }

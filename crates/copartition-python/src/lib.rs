@@ -8,7 +8,7 @@
 //! - [`raw`] has fast paths for the calls that are made for every record.
 //! - [`convert`] converts single values and errors.
 //! - [`columns`] processes batches of keys: lists, NumPy arrays and Arrow columns.
-//! - [`fork_safety`] initializes caches so that a forked process cannot hang.
+//! - [`fork_safety`] and [`fork_hook`] initialize caches so that a forked process cannot hang.
 //! - `analysis`, behind the cargo feature of that name, has the topic analysis functions.
 //!
 //! The Node.js binding has the same directory layout.
@@ -23,6 +23,7 @@ mod analysis;
 mod columns;
 mod convert;
 mod exports;
+mod fork_hook;
 mod fork_safety;
 mod raw;
 
@@ -106,7 +107,7 @@ mod _native {
     fn init(module: &Bound<'_, PyModule>) -> PyResult<()> {
         crate::convert::error::set_default_codes(module.py())?;
         crate::exports::settings::add_public_function(module)?;
-        crate::fork_safety::register_hook(module)?;
+        crate::fork_hook::register_hook(module)?;
         // SAFETY: `install` needs this module's functions to be those that pyo3
         // generated. This is the module's initializer, and nothing has replaced them yet.
         unsafe { crate::raw::fast_path::install(module) }

@@ -6,7 +6,7 @@
 use copartition::Error;
 use pyo3::ffi;
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyIterator, PyList, PyMapping, PyString, PyTuple};
+use pyo3::types::{PyBytes, PyIterator, PyList, PyString, PyTuple};
 
 use crate::convert::error::{key_type_error, type_name};
 use crate::fork_safety::intern;
@@ -67,10 +67,11 @@ impl<'py> ObjectSource<'py> {
                 get_item: ffi::PyTuple_GetItem,
             }),
             Self::Iterator(iterator) => {
-                let objects = (first_row..first_row + BLOCK_LEN)
-                    .zip(iterator.clone())
-                    .map(|(row, object)| freeze(row, object?))
-                    .collect::<PyResult<Vec<_>>>()?;
+                // With `collect`, pyo3 would import `operator` for the iterator's length.
+                let mut objects = Vec::new();
+                for (row, object) in (first_row..first_row + BLOCK_LEN).zip(iterator.clone()) {
+                    objects.push(freeze(row, object?)?);
+                }
                 Ok(ObjectBlock::from_private_list(PyList::new(py, objects)?))
             }
         }
@@ -155,10 +156,14 @@ pub(crate) fn iterate_column<'py>(
     column: &Bound<'py, PyAny>,
     mapping_hint: &str,
 ) -> PyResult<Bound<'py, PyIterator>> {
-    if column.is_instance_of::<PyMapping>() {
+    // pyo3's `PyMapping` would import `collections.abc`. Its classes are defined in this module,
+    // which `os` has already imported.
+    let py = column.py();
+    let mapping = py.import(intern!(py, "_collections_abc"))?.getattr(intern!(py, "Mapping"))?;
+    if column.is_instance(&mapping)? {
         let actual = format!("a mapping ({}): {mapping_hint}", type_name(column)?);
         let error = Error::argument_type(name, "a list or another column", actual);
-        return Err(key_type_error(column.py(), &error));
+        return Err(key_type_error(py, &error));
     }
     iterate_argument(name, column)
 }

@@ -8,7 +8,7 @@ use std::cell::{Cell, RefCell};
 use pyo3::prelude::*;
 
 use crate::convert::integer;
-use crate::fork_safety::OnceValue;
+use crate::fork_safety::{OnceValue, find_module, intern};
 
 /// The source of random numbers for one call of an assigner.
 ///
@@ -73,18 +73,21 @@ impl<'a, 'py> RandomDraws<'a, 'py> {
     }
 }
 
-/// Returns `random.getrandbits(32)` as a signed integer.
+/// Returns `random.getrandbits(32)` as a signed integer, so that `random.seed` makes it repeatable.
+///
+/// A program that has not imported `random` cannot have seeded it, and gets `os.urandom` instead. An
+/// import here could make a forked child hang, or run the program's own `random.py`.
 fn draw_from_random_module(py: Python<'_>) -> PyResult<i32> {
-    let bits: u32 = import_random(py)?.call1((32,))?.extract()?;
-    Ok(bits.cast_signed())
-}
-
-/// Returns `random.getrandbits`, and imports its module in the first call.
-pub(crate) fn import_random(py: Python<'_>) -> PyResult<&Bound<'_, PyAny>> {
     static GETRANDBITS: OnceValue<Py<PyAny>> = OnceValue::new();
-    if let Some(function) = GETRANDBITS.get() {
-        return Ok(function.bind(py));
+    if GETRANDBITS.get().is_none()
+        && let Some(function) = find_module(intern!(py, "random"))?.getattr_opt("getrandbits")?
+    {
+        GETRANDBITS.get_or_init(py, || function.unbind());
     }
-    let function = py.import("random")?.getattr("getrandbits")?;
-    Ok(GETRANDBITS.get_or_init(py, || function.unbind()).bind(py))
+
+    let Some(getrandbits) = GETRANDBITS.get() else {
+        let bytes = py.import("os")?.call_method1("urandom", (4,))?.extract()?;
+        return Ok(i32::from_le_bytes(bytes));
+    };
+    Ok(getrandbits.bind(py).call1((32,))?.extract::<u32>()?.cast_signed())
 }

@@ -83,8 +83,10 @@ pub(crate) fn extract_all_in_range<N>(
 where
     N: Copy + Display + PartialOrd + TryFrom<i64>,
 {
-    iterable
-        .try_iter()?
-        .map(|element| extract_in_range(&element?, element_name, range.clone()))
-        .collect()
+    // With `collect`, pyo3 would import `operator` for the iterator's length.
+    let mut integers = Vec::new();
+    for element in iterable.try_iter()? {
+        integers.push(extract_in_range(&element?, element_name, range.clone())?);
+    }
+    Ok(integers)
 }
