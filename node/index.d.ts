@@ -17,8 +17,8 @@
  *
  * The default is Java's `(murmur2(key) & 0x7fffffff) % partitions`. `partitioner` is a name such as
  * `java`, `librdkafka:murmur2`, `kafkajs@1` or, for a part of the key, `java+before=:`. It can also be the
- * name of a setting, a class or a rule; {@link partitioners} lists them. Java gives every key
- * but a null key a partition, so with `java` the result's type is `number`.
+ * name of a setting, a class or a rule; {@link partitioners} lists them. The result's type is `number`
+ * if the key is not null and the name is a literal whose partitioner places every key, as `java` does.
  *
  * @throws RangeError `partition_count`, `unknown_partitioner`, `refused` or `key_not_hashed`
  * @throws TypeError `key_type`; `unknown_partitioner` if `partitioner` is not a string
@@ -31,8 +31,8 @@
  * partition(42, 6, 'java', { keyFormat: 'long' }) // 4
  * partition('2a', 12, { keyFormat: 'hex' }) // 11
  */
-export function partition(key: Data, partitions: number, partitioner?: 'java', options?: KeyOptions): number
-export function partition(key: KeyValue, partitions: number, partitioner: 'java' | undefined, options: FormatOptions): number
+export function partition(key: Data, partitions: number, partitioner?: PlacesEveryKey, options?: KeyOptions): number
+export function partition(key: KeyValue, partitions: number, partitioner: PlacesEveryKey | undefined, options: FormatOptions): number
 export function partition(key: KeyValue, partitions: number, options: FormatOptions): number
 export function partition(key: Key | KeyValue, partitions: number, options: FormatOptions): number | null
 export function partition(key: Key | KeyValue, partitions: number, partitioner: string | undefined, options: FormatOptions): number | null
@@ -40,8 +40,7 @@ export function partition(key: Key, partitions: number, partitioner: string | un
 export function partition(key: Key, partitions: number, partitioner?: string): number | null
 
 /**
- * A partitioner with a partition count. Both are checked only once, so that this is faster for many
- * keys. There is nothing to free.
+ * A partitioner with a partition count. Both are checked when it is created. There is nothing to free.
  *
  * @throws RangeError `unknown_partitioner` or `partition_count`
  * @throws TypeError `unknown_partitioner` if `name` is not a string
@@ -1371,6 +1370,8 @@ export type ErrorCode =
 export interface CopartitionError extends Error {
   code: ErrorCode
 }
+
+import type { PlacesEveryKey } from './runtime/names'
 
 // The results of the checks of a topic.
 import type {

@@ -28,6 +28,3 @@ type WindowStart = Long
 type WindowEnd = Long
 type Uuid = string | Uint8Array
 type MessageIndexes = number[]
-
-/** Answers the request in `buffer`. napi generates no type for this callback of src/raw/mod.rs. */
-export declare function answer(buffer: ArrayBuffer, key?: Value): void

@@ -70,18 +70,18 @@ const EXAMPLES: &str = r"Examples:
   user-3: clients disagree, and put it on 4 of the 6 partitions
 
   partition  clients (default settings)                         rule
-          5  java, kafka-python, aiokafka, kafkajs and 22 more  murmur2
-          0  librdkafka, confluent-kafka, kcat and 22 more      crc32
+          5  java, kafka-python, aiokafka, kafkajs and 23 more  murmur2
+          0  librdkafka, confluent-kafka, kcat and 23 more      crc32
           2  sarama, telegraf, cockroachdb, goka and 2 more     fnv1a-abs
           -  kafka-go
     each partition in turn
 
-  also partition 0  flink-cdc (differs from librdkafka for 83% of all keys),
-                    beats (83%)
+  also partition 0  flink-cdc, rsyslog (differs from librdkafka for 83% of all
+                    keys), beats (83%)
   also partition 5  materialize (differs from java for 83% of all keys),
-                    platformatic (50%), kaffe (83%)
+                    platformatic, pandaproxy (50%), kaffe (83%), sequin (83%)
   partition 1       kafka-rust
-  unassigned        mirrormaker, brod
+  unassigned        mirrormaker, brod, emqx
   other hash input  spring-cloud-stream@5.1 (partition 5 if this is the
                     partition key), maxwell (partition 1 if this is the
                     database's name), spring-cloud-stream@5.0 (partition 1 if

@@ -4,7 +4,8 @@
 //! This crate reproduces their choices in three layers:
 //!
 //! - A [`hash`] function turns the key's bytes into a number.
-//! - A [`Rule`] reduces that number to a partition. Java's is `(murmur2(key) & 0x7fffffff) % n`.
+//! - A [`Rule`] reduces that number to a partition. Java's is [`java_partition`]:
+//!   `(murmur2(key) & 0x7fffffff) % n`.
 //! - A [`Partitioner`] adds the client's handling of empty and null keys.
 //!
 //! ```
@@ -58,6 +59,7 @@ mod drop_in;
 mod error;
 mod group;
 pub mod hash;
+mod java;
 pub mod key;
 mod key_part;
 mod keys;
@@ -74,10 +76,13 @@ pub use client::{
     VersionNote, client_rows, drop_in, drop_in_snippets, hook, resolve,
 };
 #[doc(hidden)]
-pub use client::{parts as client_parts, resolve_client, setting, version};
+pub use client::{
+    client_and_package_names, parts as client_parts, resolve_client, setting, version,
+};
 pub use drop_in::{DropIn, Unassigned};
 pub use error::{Error, ErrorId};
 pub use group::{COORDINATOR_PARTITIONS, group_partition};
+pub use java::java_partition;
 pub use key_part::{Cut, KeyPart};
 pub use keys::{Key, Keys, Validity};
 pub use partition_count::PartitionCount;

@@ -5,6 +5,7 @@
 //! [`Partitioner`](crate::Partitioner) adds that.
 
 use crate::hash::*;
+use crate::java::java_partition;
 use crate::{KeyPart, PartitionCount};
 
 /// How a 32-bit hash `h` is reduced to one of `n` partitions. In the formulas, `i32(h)` is the same
@@ -249,7 +250,8 @@ macro_rules! hash_rule {
 // Each rule's comment names the clients that use it. A "port" is a hand-written reimplementation.
 
 /// Java, and every client that is compatible with Java.
-pub(crate) static MURMUR2: Rule = hash_rule!("murmur2", murmur2, Mask);
+pub(crate) static MURMUR2: Rule =
+    Rule { partition: java_partition, ..hash_rule!("murmur2", murmur2, Mask) };
 /// Platformatic's default: differs from Java for hashes above 2^31 unless n is a power of two.
 pub(crate) static MURMUR2_UNSIGNED: Rule = hash_rule!("murmur2-unsigned", murmur2, Unsigned);
 /// A port with the absolute value instead of the mask.
@@ -309,8 +311,12 @@ pub(crate) static KAFKA_NODE: Rule = hash_rule!("kafka-node-string", kafka_node,
 pub(crate) static MURMUR3_ABS: Rule = hash_rule!("murmur3-maxwell-abs", murmur3_maxwell, Abs);
 /// A port with murmur3 instead of murmur2.
 pub(crate) static MURMUR3_MASK: Rule = hash_rule!("murmur3-mask", murmur3_seed0, Mask);
-/// brod: `erlang:phash2` of a binary.
+/// sinek, and a port with murmur3 and without the mask.
+pub(crate) static MURMUR3_UNSIGNED: Rule = hash_rule!("murmur3-unsigned", murmur3_seed0, Unsigned);
+/// brod and EMQX: `erlang:phash2(Key) rem N` for a binary.
 pub(crate) static PHASH2: Rule = hash_rule!("phash2", phash2, Unsigned);
+/// Sequin: `erlang:phash2(Key, N)` for a binary.
+pub(crate) static PHASH2_32: Rule = hash_rule!("phash2-32", phash2_32, Unsigned);
 /// kafka-rust before 0.6.0.
 pub(crate) static SIPHASH: Rule = hash_rule!("siphash", siphash, Unsigned);
 /// Azure Event Hubs, for the partition key of its own clients.
@@ -378,7 +384,9 @@ pub static RULES: &[&Rule] = &[
     &KAFKA_NODE,
     &MURMUR3_ABS,
     &MURMUR3_MASK,
+    &MURMUR3_UNSIGNED,
     &PHASH2,
+    &PHASH2_32,
     &SIPHASH,
     #[cfg(feature = "digests")]
     &XXHASH32,

@@ -39,7 +39,7 @@ const PYTHON_TESTS: [&str; 17] = [
 ];
 
 /// The files in `node/test/` that must pass with the lean npm package.
-const NODE_TESTS: [&str; 13] = [
+const NODE_TESTS: [&str; 14] = [
     "lean.mjs",
     "arrow_extensions.test.mjs",
     "batches.test.mjs",
@@ -51,6 +51,7 @@ const NODE_TESTS: [&str; 13] = [
     "keys.test.mjs",
     "partitioner.test.mjs",
     "request.test.mjs",
+    "request_buffer.test.mjs",
     "vectors.test.mjs",
     "workers.test.mjs",
 ];

@@ -190,6 +190,16 @@ void [label, compared, passed, answers]
 const message: { partition?: number } = { partition: partition('a', 6) }
 const formatted: number = partition(42, 6, 'java', { keyFormat: 'long' })
 const mapped: (number | null)[] = ['a'].map(partitioner.partition, partitioner)
+const placedAlways: number[] = [
+  partition('', 6, 'librdkafka:consistent'),
+  partition('', 6, 'murmur2-seed0'),
+  partition('', 6, 'kafka-clients'),
+  partition(42, 6, 'sarama', { keyFormat: 'long' }),
+]
+// @ts-expect-error a name with another version is not known to the types.
+placedAlways.push(partition('', 6, 'sarama@1.45'))
+// @ts-expect-error a null key has no partition.
+placedAlways.push(partition(null, 6, 'sarama'))
 // @ts-expect-error librdkafka does not place an empty key.
 const unsure: number = partition('', 6, 'librdkafka')
 // @ts-expect-error A number needs a format.

@@ -20,6 +20,7 @@ from typing_extensions import disjoint_base
 from copartition import assign as assign
 from copartition import key as key
 from copartition._analysis import KeyFormat
+from copartition._names import PlacesEveryKey
 
 __all__ = [
     "ClientInfo",
@@ -655,7 +656,7 @@ class Settings:
 def partition(
     key: str | ReadableBuffer,
     partitions: SupportsIndex,
-    partitioner: Literal["java"] = "java",
+    partitioner: PlacesEveryKey = "java",
     *,
     key_format: KeyFormat | None = None,
 ) -> int:
@@ -685,6 +686,14 @@ def partition(
     >>> copartition.partition(42, 6, key_format='long')
     4
     """
+@overload
+def partition(
+    key: _Value,
+    partitions: SupportsIndex,
+    partitioner: PlacesEveryKey = "java",
+    *,
+    key_format: KeyFormat,
+) -> int: ...
 @overload
 def partition(
     key: str | ReadableBuffer | None,

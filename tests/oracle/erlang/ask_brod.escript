@@ -5,7 +5,9 @@
 %% atom undefined, which brod hashes like any other term. kaffe's `md5` (and Elsa's) is the sum of
 %% the digest's bytes: that sum is written down here from its source, only the digest is run.
 %%
-%% Usage: ask_brod.escript hash | md5
+%% Sequin calls erlang:phash2/2, and picks a random partition for an empty or missing key.
+%%
+%% Usage: ask_brod.escript hash | md5 | sequin
 
 -mode(compile).
 
@@ -29,6 +31,10 @@ answer(Setting, Head, Shape) ->
             answer(Setting, Head, Shape)
     end.
 
+place("sequin", Key, _) when Key =:= undefined; Key =:= <<>> ->
+    {"null", "null"};
+place("sequin", Key, N) ->
+    {integer_to_list(erlang:phash2(Key, N)), integer_to_list(erlang:phash2(Key, 1 bsl 32))};
 place(Setting, Key, N) ->
     try hash(Setting, Key) of
         Hash when Key =:= undefined -> {integer_to_list(Hash rem N), "null"};

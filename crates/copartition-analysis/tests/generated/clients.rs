@@ -4,7 +4,7 @@
 //! The source is the core library's catalogue, [`CLIENTS`]. A *row* of the catalogue ([`Client`])
 //! describes one client with one setting and a range of versions.
 
-use copartition::{CLIENTS, Client, HashedInput, Keyed, Known, RULES, Usage, client_rows};
+use copartition::{CLIENTS, Client, HashedInput, Keyed, Known, Usage, client_rows};
 use copartition_analysis::{Settings, find_matching_settings};
 
 use super::page::table;
@@ -47,14 +47,14 @@ const PAGES: [Page; 6] = [
     Page { name: "python", title: "Python", first_client: "kafka-python" },
     Page {
         name: "others",
-        title: "Ruby, Rust, Erlang, Elixir, PHP, Lua, C#, Event Hubs",
+        title: "Ruby, Rust, Erlang, Elixir, PHP, Lua, C#, Redpanda, Event Hubs",
         first_client: "ruby-kafka",
     },
 ];
 
 /// Notes that follow a client's name in parentheses: a better-known name, its language, or the
 /// condition under which its row applies.
-const CLIENT_NOTES: [(&str, &str); 27] = [
+const CLIENT_NOTES: [(&str, &str); 31] = [
     ("java", "kafka-clients"),
     ("spring-cloud-stream", "with `partitionKeyExpression`"),
     ("beam", "Apache Beam's KafkaIO"),
@@ -79,6 +79,10 @@ const CLIENT_NOTES: [(&str, &str); 27] = [
     ("kaffe", "Elixir"),
     ("phpkafka", "longlang/phpkafka"),
     ("dekaf", "C#"),
+    ("rsyslog", "omkafka"),
+    ("karapace", "its REST proxy"),
+    ("emqx", "its Kafka sink"),
+    ("pandaproxy", "Redpanda's HTTP Proxy"),
     ("canal", "with `partitionHash`"),
     ("event-hubs", "Azure's clients for .NET, Java, JavaScript and Go"),
     ("azure-eventhub", "Python"),
@@ -116,12 +120,6 @@ pub(crate) fn index_table() -> String {
         [format!("[{title}](clients/{page}.md)"), names.join(", ")]
     });
     format!("\n{}\n", table("| page | clients |", rows.into_iter()))
-}
-
-/// Returns the names of all rules, separated by commas.
-pub(crate) fn rule_list() -> String {
-    let rules: Vec<String> = RULES.iter().map(|rule| format!("`{}`", rule.name())).collect();
-    format!("\n{}\n\n", rules.join(", "))
 }
 
 /// The header of a page's table of current defaults.

@@ -70,7 +70,6 @@ fn the_readme_says_which_clients_match_java() {
 #[test]
 fn every_client_is_on_a_page() {
     assert_part("docs/clients.md", "clients", &clients::index_table());
-    assert_part("docs/clients.md", "rules", &clients::rule_list());
 
     for (path, text) in clients::pages() {
         assert_part(&path, "clients", &text);

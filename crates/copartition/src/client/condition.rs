@@ -42,6 +42,7 @@ const SETTING_CONDITIONS: &[(&str, &str)] = &[
     ),
     ("fluentd", "no event has a field named `partition`"),
     ("kafka_ex", KAFKA_EX_CONDITION),
+    ("sinek", SINEK_CONDITION),
 ];
 
 /// The conditions for the default, by client name. Most of these clients obey a partition that a
@@ -56,10 +57,15 @@ const DEFAULT_CONDITIONS: &[(&str, &str)] = &[
     ("kafka-ts", "messages are sent without the `partition` field that consumed messages have"),
     ("fluentd", FLUENTD_KAFKA2_CONDITION),
     ("kafka_ex", KAFKA_EX_CONDITION),
+    ("sinek", SINEK_CONDITION),
 ];
 
 /// The condition for Fluentd's output `kafka2`, which also hashes a separate partition key.
 const FLUENTD_KAFKA2_CONDITION: &str = "no event has a field named `partition` or `partition_key`";
+
+/// The condition for sinek, whose producers assume one partition by default.
+const SINEK_CONDITION: &str = "the producer's third argument is `\"auto\"` or the topic's partition count, \
+    and `send` gets no `_partitionKey`";
 
 /// The condition for KafkaEx, which chooses one partition for a whole list of messages.
 const KAFKA_EX_CONDITION: &str = "all messages in one call of `produce` have the same key";

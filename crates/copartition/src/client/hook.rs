@@ -63,6 +63,7 @@ pub static HOOKS: &[(&str, &str)] = &[
          argument",
     ),
     ("faststream.confluent", "the partition= argument of each publish() call"),
+    ("karapace", "the partition field of each record"),
     ("sarama", "a sarama.PartitionerConstructor in config.Producer.Partitioner"),
     ("goka", "the same hash.Hash32 in WithHasher, WithEmitterHasher and WithViewHasher"),
     ("kafka-go", "a kafka.BalancerFunc in Writer.Balancer"),
@@ -78,6 +79,7 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("kafka-node", "partitionerType: 4 and a customPartitioner function"),
     ("no-kafka", "an object with a partition method, in the partitioner option"),
     ("kafka-ts", "a function in the partitioner option"),
+    ("sinek", "the partition argument of each send() call"),
     ("kafka-python", "a callable (2.x) or a Partitioner (3.x) in the partitioner= argument"),
     ("aiokafka", "a callable in the partitioner= argument"),
     ("faust", "a callable in the producer_partitioner setting"),
@@ -96,6 +98,7 @@ pub static HOOKS: &[(&str, &str)] = &[
     ("phpkafka", "a class that implements PartitionerInterface, passed to setPartitioner"),
     ("kafka-php", "the partId field of each message"),
     ("lua-resty-kafka", "a function of key, count and request number, in the partitioner option"),
+    ("pandaproxy", "the partition field of each record"),
 ];
 
 /// The hook of connectors that run in Kafka Connect.

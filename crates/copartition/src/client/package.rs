@@ -51,6 +51,8 @@ pub(super) const PACKAGE_ALIASES: &[(&str, &str)] = &[
     ("longlang/phpkafka", "phpkafka"),
     ("lovoo/goka", "goka"),
     ("metricbeat", "beats"),
+    ("node-sinek", "sinek"),
+    ("omkafka", "rsyslog"),
     ("opentelemetry-collector", "otel"),
     ("otelcol", "otel"),
     ("packetbeat", "beats"),
@@ -58,6 +60,8 @@ pub(super) const PACKAGE_ALIASES: &[(&str, &str)] = &[
     ("pingcap/tiflow", "ticdc"),
     ("platformatic/kafka", "platformatic"),
     ("quix", "quixstreams"),
+    ("redpanda-http-proxy", "pandaproxy"),
+    ("redpanda-proxy", "pandaproxy"),
     ("rest-proxy", "kafka-rest"),
     ("rust-rdkafka", "rdkafka"),
     ("segmentio/kafka-go", "kafka-go"),
@@ -93,6 +97,7 @@ const NUMBERINGS: &[(&str, &str)] = &[
     ("fluentd", "those of fluent-plugin-kafka, not Fluentd's"),
     ("redpanda-connect", "Benthos's, which Redpanda Connect continues"),
     ("faust", "those of faust-streaming"),
+    ("pandaproxy", "Redpanda's"),
 ];
 const APACHE_KAFKA_NUMBERING: &str =
     "Apache Kafka's, not Confluent Platform's: Confluent's 7.6 is Kafka 3.6";
@@ -107,6 +112,7 @@ const WITHOUT_MAJOR_VERSIONS: &[&str] = &[
     "kafka-streams",
     "mirrormaker",
     "modern-cpp-kafka",
+    "pandaproxy",
     "rpk",
 ];
 

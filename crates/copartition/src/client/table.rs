@@ -43,6 +43,10 @@ const RUBY_BYTESIZE: Setting = Setting::named("partitioner_key_uses_bytesize")
     .syntax("Rdkafka::Config.NAME = VALUE")
     .prerequisite(&Setting::named("partition_key").value("").syntax("NAME:"));
 
+/// The setting with which rsyslog leaves the partition to librdkafka.
+const RSYSLOG_AUTO: Setting =
+    Setting::named("partitions.auto").value("on").syntax(r#"NAME="VALUE""#);
+
 /// The outputs of Redpanda Connect that use franz-go. From 4.119.0 they send an empty key as a null
 /// key, as the OpenTelemetry exporter does.
 const REDPANDA_OUTPUT: Setting =
@@ -1287,6 +1291,111 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("librdkafka:fnv1a_random")
         .checked("5.1.1"..="5.1.1")
         .read("fluent/fluent-bit plugins/out_kafka", DELEGATES_TO_TESTED_CLIENT),
+    Row::client("rsyslog")
+        .setting(Setting::named("partitions.auto").unset())
+        .partitioner("rsyslog")
+        .default()
+        .checked("8.7.0"..="8.2612.1")
+        .run("rsyslog 8.2302.0"),
+    Row::client("rsyslog")
+        .short_name("round_robin")
+        .setting(Setting::named("partitions.number").described_value("above 1"))
+        .partitioner("rsyslog:round_robin")
+        .checked("8.7.0"..="8.2612.1")
+        .run("rsyslog 8.2302.0"),
+    Row::client("rsyslog")
+        .short_name("auto")
+        .setting(RSYSLOG_AUTO)
+        .partitioner("librdkafka:consistent_random")
+        .since("8.8.0")
+        .checked("8.8.0"..="8.2612.1")
+        .run("rsyslog 8.2302.0"),
+    Row::client("rsyslog")
+        .short_name("murmur2_random")
+        .setting(
+            Setting::named("partitioner")
+                .value("murmur2_random")
+                .syntax(r#"topicConfParam=["NAME=VALUE"]"#)
+                .prerequisite(&RSYSLOG_AUTO),
+        )
+        .partitioner("librdkafka:murmur2_random")
+        .since("8.8.0")
+        .checked("8.2302.0"..="8.2612.1")
+        .run("rsyslog 8.2302.0"),
+    Row::client("rsyslog")
+        .short_name("fnv1a_random")
+        .setting(
+            Setting::named("partitioner")
+                .value("fnv1a_random")
+                .syntax(r#"topicConfParam=["NAME=VALUE"]"#)
+                .prerequisite(&RSYSLOG_AUTO),
+        )
+        .partitioner("librdkafka:fnv1a_random")
+        .since("8.8.0")
+        .checked("8.2302.0"..="8.2612.1")
+        .run("rsyslog 8.2302.0"),
+    Row::client("syslog-ng")
+        .short_name("murmur2_random")
+        .setting(
+            Setting::named("partitioner")
+                .value("murmur2_random")
+                .syntax(r#"config("NAME" => "VALUE")"#),
+        )
+        .partitioner("syslog-ng")
+        .since("3.24.1")
+        .default()
+        .checked("3.24.1"..="4.13.1")
+        .run("syslog-ng 3.38.1"),
+    Row::client("syslog-ng")
+        .short_name("murmur2_random")
+        .setting(
+            Setting::named("partitioner")
+                .value("murmur2_random")
+                .syntax(r#"config("NAME" => "VALUE")"#),
+        )
+        .partitioner("librdkafka:murmur2")
+        .since("3.21.1")
+        .until("3.24.1")
+        .long_ago()
+        .default()
+        .checked("3.21.1"..="3.23.1")
+        .read("syslog-ng/syslog-ng 3.21.1 modules/kafka/kafka-dest-worker.c", DELEGATES_TO_TESTED_CLIENT),
+    Row::client("syslog-ng")
+        .short_name("consistent_random")
+        .setting(
+            Setting::named("partitioner")
+                .value("consistent_random")
+                .syntax(r#"config("NAME" => "VALUE")"#),
+        )
+        .partitioner("librdkafka:consistent_random")
+        .since("3.21.1")
+        .checked("3.38.1"..="4.13.1")
+        .run("syslog-ng 3.38.1"),
+    Row::client("syslog-ng")
+        .short_name("fnv1a_random")
+        .setting(
+            Setting::named("partitioner")
+                .value("fnv1a_random")
+                .syntax(r#"config("NAME" => "VALUE")"#),
+        )
+        .partitioner("otel")
+        .since("3.24.1")
+        .checked("3.38.1"..="4.13.1")
+        .run("syslog-ng 3.38.1"),
+    Row::client("karapace")
+        .setting(Setting::described("the REST proxy"))
+        .partitioner("librdkafka:consistent_random")
+        .since("3.10.6")
+        .default()
+        .checked("3.10.6"..="6.2.4")
+        .read("Aiven-Open/karapace c146c0a2 kafka_rest_apis", DELEGATES_TO_TESTED_CLIENT),
+    Row::client("karapace")
+        .setting(Setting::described("the REST proxy, on aiokafka"))
+        .partitioner("aiokafka")
+        .until("3.10.6")
+        .default()
+        .checked("3.4.0"..="3.10.5")
+        .read("Aiven-Open/karapace 3.10.5 kafka_rest_apis", DELEGATES_TO_TESTED_CLIENT),
     Row::client("quixstreams")
         .short_name("murmur2")
         .setting(
@@ -2185,6 +2294,23 @@ pub(super) const ROWS: &[Row] = &[
         .default()
         .checked("1.4.0"..="1.5.0")
         .run("kafka-ts 1.5.0"),
+    Row::client("sinek")
+        .short_name("murmur3")
+        .setting(Setting::named("murmurHashVersion").value("3").syntax("options: {NAME: 'VALUE'}"))
+        .partitioner("sinek")
+        .since("9.1.0")
+        .default()
+        .retired()
+        .checked("9.1.0"..="9.1.0")
+        .run("sinek 9.1.0"),
+    Row::client("sinek")
+        .short_name("murmur2")
+        .setting(Setting::named("murmurHashVersion").value("2").syntax("options: {NAME: 'VALUE'}"))
+        .partitioner("sinek:murmur2")
+        .since("9.1.0")
+        .retired()
+        .checked("9.1.0"..="9.1.0")
+        .run("sinek 9.1.0"),
     // Python.
     Row::client("kafka-python")
         .setting(Setting::named("partitioner").value("DefaultPartitioner()"))
@@ -2442,6 +2568,33 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("kaffe:random")
         .checked("0.1.1"..="2.2.0")
         .read("spreedly/kaffe 1e0facb", RULE_TESTED_ELSEWHERE),
+    Row::client("emqx")
+        .short_name("random")
+        .setting(Setting::named("partition_strategy").value("random").syntax("NAME = VALUE"))
+        .partitioner("emqx")
+        .default()
+        .checked("5.0.0"..="6.3.4")
+        .read("emqx/emqx 6.3.4 emqx_bridge_kafka, kafka4beam/wolff 2f94801", RULE_TESTED_ELSEWHERE),
+    Row::client("emqx")
+        .short_name("key_dispatch")
+        .setting(Setting::named("partition_strategy").value("key_dispatch").syntax("NAME = VALUE"))
+        .partitioner("emqx:key_dispatch")
+        .checked("5.0.0"..="6.3.4")
+        .read("emqx/emqx 6.3.4 emqx_bridge_kafka, kafka4beam/wolff 2f94801", RULE_TESTED_ELSEWHERE),
+    Row::client("sequin")
+        .setting(Setting::described("a Kafka sink"))
+        .partitioner("sequin")
+        .since("0.6.50")
+        .default()
+        .checked("0.6.50"..="0.14.6")
+        .read("sequinstream/sequin 0.14.6 kafka_pipeline.ex, with Erlang's own phash2 run", SETS_PARTITION_ITSELF),
+    Row::client("sequin")
+        .setting(Setting::described("a Kafka sink, with brod's hash"))
+        .partitioner("brod:hash")
+        .until("0.6.50")
+        .default()
+        .checked("0.6.0"..="0.6.49")
+        .read("sequinstream/sequin 0.6.49 sinks/kafka/client.ex", DELEGATES_TO_TESTED_CLIENT),
     Row::client("phpkafka")
         .setting(Setting::code("DefaultPartitioner"))
         .partitioner("phpkafka")
@@ -2506,6 +2659,13 @@ pub(super) const ROWS: &[Row] = &[
         .partitioner("sarama:hash")
         .checked("1.13.0"..="1.13.0")
         .read("thomhurst/Dekaf 1.13.0 src/Dekaf/Producer/Partitioner.cs", RULE_TESTED_ELSEWHERE),
+    // Redpanda's HTTP Proxy has a client of its own.
+    Row::client("pandaproxy")
+        .setting(Setting::described("a record without a partition field"))
+        .partitioner("pandaproxy")
+        .default()
+        .checked("21.4.10"..="26.2.2")
+        .read("redpanda-data/redpanda d99448713f src/v/kafka/client/partitioners.cc", RULE_TESTED_ELSEWHERE),
     // Azure Event Hubs. The service hashes the partition key, and a buffered producer does so
     // itself.
     Row::client("event-hubs")

@@ -54,7 +54,7 @@ pub(crate) use murmur2_variants::{
 };
 pub(crate) use murmur3::{murmur3_maxwell, murmur3_seed0};
 pub(crate) use no_kafka::no_kafka_crc32;
-pub(crate) use phash2::phash2;
+pub(crate) use phash2::{phash2, phash2_32};
 pub(crate) use python2::python2_modulo;
 pub(crate) use ruby_characters::{crc32_of_characters, murmur2_of_characters};
 pub(crate) use seahash::seahash_modulo;

@@ -1,19 +1,23 @@
-//! Erlang's `phash2`, the hash of the Erlang client brod.
+//! Erlang's `phash2`, the hash of the Erlang client brod, EMQX and Sequin.
 //!
 //! For a binary, this is Bob Jenkins' hash of 1996. It keeps three 32-bit words of state, adds the
 //! key to them in blocks of twelve bytes, and mixes them after each block.
 
 /// Returns the 27-bit hash that `erlang:phash2/1` computes for a binary.
+pub(crate) fn phash2(key: &[u8]) -> u32 {
+    phash2_32(key) & 0x07ff_ffff
+}
+
+/// Returns the 32-bit hash of a binary, which `erlang:phash2/2` reduces to its range.
 ///
 /// Behaviour: erlang/otp `erts/emulator/beam/erl_term_hashing.c`, run on OTP 25.
-pub(crate) fn phash2(key: &[u8]) -> u32 {
+pub(crate) fn phash2_32(key: &[u8]) -> u32 {
     const GOLDEN_RATIO: u32 = 0x9e37_79b9;
     const SEED: u32 = 0x08d1_2e65;
-    const RESULT_MASK: u32 = 0x07ff_ffff;
 
     // Erlang does not mix the empty binary at all.
     if key.is_empty() {
-        return SEED & RESULT_MASK;
+        return SEED;
     }
 
     let (blocks, tail) = key.as_chunks::<12>();
@@ -31,7 +35,7 @@ pub(crate) fn phash2(key: &[u8]) -> u32 {
 
     let [a, b, c] = add_block(state, last_block);
     let [_, _, hash] = mix([a, b, c.wrapping_add(key.len() as u32)]);
-    hash & RESULT_MASK
+    hash
 }
 
 /// Adds the three little-endian words of `block` to the three words of the state.

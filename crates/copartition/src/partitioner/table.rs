@@ -562,6 +562,49 @@ const CLIENT_PARTITIONERS: &[Partitioner] = &[
     )
     .with_hashed_input(PartitionKey, "partition_key")
     .with_input_type(Text),
+    // rsyslog's omkafka, and syslog-ng, which sends an empty key as a null key.
+    Partitioner::always_partition_0("rsyslog", &[]),
+    Partitioner::ignoring_keys("rsyslog:round_robin", &[], RoundRobin, RoundRobin),
+    Partitioner::new(
+        "syslog-ng",
+        &[],
+        &rule::MURMUR2,
+        EmptyKey::Unassigned(Sticky),
+        Unassigned(Sticky),
+    ),
+    // sinek replaces an empty or null key with a random UUID.
+    Partitioner::new(
+        "sinek",
+        &[],
+        &rule::MURMUR3_UNSIGNED,
+        EmptyKey::Unassigned(Random),
+        Unassigned(Random),
+    ),
+    Partitioner::new(
+        "sinek:murmur2",
+        &[],
+        &rule::MURMUR2,
+        EmptyKey::Unassigned(Random),
+        Unassigned(Random),
+    ),
+    // EMQX and Sequin send an empty key if the message has none.
+    Partitioner::ignoring_keys("emqx", &[], Random, Random),
+    Partitioner::new("emqx:key_dispatch", &[], &rule::PHASH2, Hashed, HashedAsEmpty),
+    Partitioner::new(
+        "sequin",
+        &[],
+        &rule::PHASH2_32,
+        EmptyKey::Unassigned(Random),
+        Unassigned(Random),
+    ),
+    // redpanda-data/redpanda src/v/kafka/client/partitioners.cc.
+    Partitioner::new(
+        "pandaproxy",
+        &[],
+        &rule::MURMUR2_UNSIGNED,
+        EmptyKey::Unassigned(RoundRobin),
+        Unassigned(RoundRobin),
+    ),
 ];
 
 impl Partitioner {

@@ -13,7 +13,9 @@
 
 mod batches;
 mod key_bytes;
+mod names;
 mod page;
+mod rules;
 
 use page::{assert_file, assert_part};
 
