@@ -628,7 +628,8 @@ export interface VerifyOptions extends KeyMemoryOptions {
   /**
    * How many records may be on a wrong partition: a number or `'0.5%'`; default 0. An id that is
    * written in two ways, on different partitions, counts as one such record, and so does a damaged
-   * key or a key whose windows are split.
+   * key or a key whose windows are split. If you pass it, a topic can pass although it has too many
+   * schema ids to compare them.
    */
   maxMismatch?: number | string | undefined
   /**

@@ -13,7 +13,7 @@ pub(crate) fn offset_in_run(run_index: usize, run_length: usize) -> usize {
 }
 
 /// Returns whether the item at `index` is in a sample of one item in `interval`.
-pub(crate) fn is_index_sampled(index: usize, interval: usize) -> bool {
+fn is_index_sampled(index: usize, interval: usize) -> bool {
     index % interval == offset_in_run(index / interval, interval)
 }
 

@@ -198,7 +198,7 @@ def verify(
     key: Column | str = "key",
     partition: Column | str = "partition",
     key_format: KeyFormat | None = None,
-    max_mismatch: int | str = 0,
+    max_mismatch: int | str | None = None,
     min_keys: int | None = None,
     top: int = 10,
     key_memory: int | str | None = None,

@@ -109,7 +109,8 @@ impl<'a> Template<'a> {
                 slots.push((start..start + encoded.len(), encode));
             }
         }
-        Some(Self { sample, example, slots, ranges: ByteRanges::from_keys(sample.keys()) })
+        let ranges = ByteRanges::from_keys(sample.keys().chain(sample.extremes()));
+        Some(Self { sample, example, slots, ranges })
     }
 
     /// Returns whether `key` may be one of this form's binary ids, whatever else it looks like. One

@@ -15,10 +15,6 @@ use super::counterparts::{ParsedKey, Template};
 use crate::observed::{FormSamples, KeyOccurrence, ObservedTopic, StratumSample};
 use crate::records::RecordMetadata;
 
-/// Two sampled forms count as compared if this many duplicates would be found on average, were all
-/// ids of the rarer form duplicates. The chance of finding fewer than three is then 1 in 60,000.
-const MIN_EXPECTED_MATCHES: f64 = 16.0;
-
 /// A topic's stored keys, and those that its census adds.
 pub(crate) struct KeySet<'a> {
     observed: &'a ObservedTopic,
@@ -64,22 +60,28 @@ impl<'a> KeySet<'a> {
     pub(super) fn assume_counterparts(sets: &mut [Self]) -> bool {
         for set in &mut *sets {
             set.has_assumed_keys = true;
+            // Two ranges may overlap only at their ends, so those keys get counterparts too.
+            let samples = set.forms.iter().flat_map(|forms| forms.samples());
+            let extremes = samples.flat_map(StratumSample::extremes);
+            let missing = extremes.filter(|key| set.occurrences(key).is_empty());
+            let assumed = assume_keys(missing.map(<[u8]>::to_vec));
+            set.counterparts.extend(assumed);
         }
         Self::add_counterparts(sets, Self::guess_counterparts)
     }
 
     /// Adds to each set what `find` returns for each form of each topic, and returns whether that
-    /// was anything. `find` gets the set, the form's sample, and the sample's topic.
+    /// was anything. `find` gets the set and the form's sample.
     fn add_counterparts(
         sets: &mut [Self],
-        find: fn(&Self, &StratumSample, &ObservedTopic) -> Counterparts,
+        find: fn(&Self, &StratumSample) -> Counterparts,
     ) -> bool {
         let find_all = |target: &Self| {
             let mut found = Counterparts::new();
             for source in &*sets {
                 for sample in source.forms.iter().flat_map(|forms| forms.samples()) {
                     if target.other_templates(sample).next().is_some() {
-                        found.extend(find(target, sample, source.observed));
+                        found.extend(find(target, sample));
                     }
                 }
             }
@@ -101,7 +103,7 @@ impl<'a> KeySet<'a> {
     }
 
     /// Returns the counterparts of the keys of `sample` for which this topic has a digest.
-    fn look_up_counterparts(&self, sample: &StratumSample, _: &ObservedTopic) -> Counterparts {
+    fn look_up_counterparts(&self, sample: &StratumSample) -> Counterparts {
         let mut found = Counterparts::new();
         for key in sample.keys().map(ParsedKey::new) {
             for counterpart in self.other_templates(sample).flat_map(|other| other.derive(&key)) {
@@ -113,41 +115,34 @@ impl<'a> KeySet<'a> {
         found
     }
 
-    /// Returns the counterparts of the keys of `sample` that resemble this topic's keys, but of
-    /// which too few could be looked up. `source` is the sample's topic.
+    /// Returns the counterparts of the keys of `sample` that resemble this topic's keys, unless the
+    /// lookups rule them out. A sample stands for keys that were not looked up, so it rules out none.
     ///
     /// Among the texts `100` to `999`, the counterpart of the `long` 500 is plausible, and that of
     /// the `long` 7 is not.
-    fn guess_counterparts(&self, sample: &StratumSample, source: &ObservedTopic) -> Counterparts {
+    fn guess_counterparts(&self, sample: &StratumSample) -> Counterparts {
         let tracked = self.observed.tracked_sample();
-        let sampled_keys = sample.keys().count() as f64;
-        let has_few_lookups = sampled_keys * tracked.rate() < MIN_EXPECTED_MATCHES;
-        let known_keys = sampled_keys.max(sample.key_count() * source.tracked_sample().rate());
+        let is_ruled_out = |key: &[u8]| sample.rate() >= 1.0 && tracked.contains_key(key);
         let is_lookalike = |key| self.other_templates(sample).any(|other| other.has_lookalike(key));
 
         let mut guesses = Vec::new();
         for template in self.other_templates(sample) {
-            // A key with a further field cannot be derived, so it is found only if it is sampled.
-            let may_miss_added_field = known_keys * template.sample.rate() < MIN_EXPECTED_MATCHES;
             // The rarer form decides. If the counts are similar, either may be the rarer one.
-            let is_more_common = sample.key_count() > 2.0 * template.sample.key_count();
-            if is_more_common || !(has_few_lookups || may_miss_added_field) {
+            if sample.key_count() > 2.0 * template.sample.key_count() {
                 continue;
             }
 
-            for key in sample.keys().filter(|key| !is_lookalike(*key)).map(ParsedKey::new) {
-                let mut keys = if has_few_lookups { template.derive(&key) } else { Vec::new() };
-                keys.retain(|key| !tracked.contains_key(key) && template.ranges.contains(key));
-                if may_miss_added_field {
-                    // Several such keys would look like the children of one id.
-                    let mut longer_keys = template.add_field(&key).into_iter();
-                    keys.extend(longer_keys.find(|key| template.ranges.contains(key)));
-                }
-                guesses.extend(keys);
+            let keys = sample.keys().chain(sample.extremes());
+            for key in keys.filter(|key| !is_lookalike(*key)).map(ParsedKey::new) {
+                let is_plausible = |key: &Vec<u8>| template.ranges.contains(key);
+                let derived = template.derive(&key).into_iter().filter(is_plausible);
+                guesses.extend(derived.filter(|key| !is_ruled_out(key)));
+                // A key with a further field cannot be looked up. Only one is assumed, because
+                // several would look like the children of one id.
+                guesses.extend(template.add_field(&key).into_iter().find(is_plausible));
             }
         }
-        let unknown = KeyOccurrence::new(0, 1, RecordMetadata::default());
-        guesses.into_iter().map(|key| (key, unknown)).collect()
+        assume_keys(guesses)
     }
 
     /// Returns all keys of the set.
@@ -259,4 +254,10 @@ impl<'a> KeySet<'a> {
         let keys = self.sampled_keys().filter(|(key, _)| predicate(key));
         keys.map(|(key, _)| 1.0 / self.sampling_rate(key)).sum()
     }
+}
+
+/// Gives each key one record, of which nothing is known.
+fn assume_keys(keys: impl IntoIterator<Item = Vec<u8>>) -> Counterparts {
+    let unknown = KeyOccurrence::new(0, 1, RecordMetadata::default());
+    keys.into_iter().map(|key| (key, unknown)).collect()
 }

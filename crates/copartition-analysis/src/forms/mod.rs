@@ -29,9 +29,7 @@ mod number_ranges;
 
 pub(crate) use added_prefix::AddedPrefix;
 pub(crate) use damaged_keys::DAMAGED_KEYS_HINT;
-pub(crate) use duplicate_ids::{
-    DuplicateIds, UncomparedForms, find_duplicate_ids, has_several_forms,
-};
+pub(crate) use duplicate_ids::{DuplicateIds, UncomparedForms, find_duplicate_ids};
 pub(crate) use findings::KeyFormFindings;
 pub use findings::{KeysOfForm, TwoEncodings};
 pub(crate) use internal_layout::{HashedFormVotes, InternalKeyLayout};

@@ -24,6 +24,10 @@ pub(crate) struct DeadLetterCounts {
     /// that Java's client chooses. Spring lets that client choose if the topic lacks the source
     /// partition.
     foreign_records: u64,
+    /// The number of records with a key.
+    keyed_records: u64,
+    /// How many of those are on their source partition, or are dead letters of Kafka Connect.
+    keyed_dead_letters: u64,
 }
 
 impl DeadLetterCounts {
@@ -36,7 +40,14 @@ impl DeadLetterCounts {
 
         for (row, record) in batch.records().enumerate() {
             self.records = self.records.saturating_add(record.weight);
-            match batch.dead_letter_mark(row) {
+            let mark = batch.dead_letter_mark(row);
+            if record.key.is_some_and(|key| !key.is_empty()) {
+                self.keyed_records = self.keyed_records.saturating_add(record.weight);
+                if let Some(DeadLetter::OnSourcePartition | DeadLetter::FromConnect) = mark {
+                    self.keyed_dead_letters = self.keyed_dead_letters.saturating_add(record.weight);
+                }
+            }
+            match mark {
                 Some(DeadLetter::OnSourcePartition) => {
                     self.on_source_partition =
                         self.on_source_partition.saturating_add(record.weight);
@@ -73,9 +84,9 @@ impl DeadLetterCounts {
         self.without_header < self.records || self.from_connect > 0
     }
 
-    /// Returns whether most records are dead letters, whose keys may come from several topics.
+    /// Returns whether most records with a key are dead letters, which may come from several topics.
     pub(crate) const fn excuse_key_forms(&self) -> bool {
-        self.on_source_partition.saturating_add(self.from_connect) > self.records / 2
+        self.keyed_dead_letters > self.keyed_records / 2
     }
 
     /// Returns whether most records are on their source partition.

@@ -66,10 +66,6 @@ pub struct ObservedTopic {
     census_options: Option<CensusOptions>,
     /// Present once `keys` has become a sample, if there are `census_options`.
     census: Option<Box<Census>>,
-    /// Decides, when the keys reach their limit, whether to store all that fit in memory instead.
-    needs_all_keys: Option<fn(&Self) -> bool>,
-    /// Whether the first keys were dropped because of their number, and not for lack of memory.
-    has_reached_key_limit: bool,
     doubtful_lines: DoubtfulLines,
     /// A second summary that lacks the doubtful records. It starts at the first of them.
     without_doubtful: Option<Box<Self>>,
@@ -109,8 +105,6 @@ impl ObservedTopic {
             last_partition: None,
             census_options: None,
             census: None,
-            needs_all_keys: None,
-            has_reached_key_limit: false,
             doubtful_lines: DoubtfulLines::default(),
             without_doubtful: None,
         }
@@ -119,12 +113,6 @@ impl ObservedTopic {
     /// Makes an empty summary account for all records, even if it must drop keys.
     pub(crate) fn with_census(self, options: CensusOptions) -> Self {
         Self { census_options: Some(options), ..self }
-    }
-
-    /// Makes an empty summary exceed its limit on the number of keys if `is_needed` returns true
-    /// for the keys up to that limit.
-    pub(crate) fn with_all_keys_if(self, is_needed: fn(&Self) -> bool) -> Self {
-        Self { needs_all_keys: Some(is_needed), ..self }
     }
 
     /// Sets the topic's name, for records that are added without a source.
@@ -322,13 +310,6 @@ impl ObservedTopic {
     /// Drops keys until the others fit. The first time, it starts the census from all of them.
     #[cold]
     fn shrink_sample(&mut self) {
-        if !self.keys.is_sampled() && self.keys.is_over_key_limit_only() {
-            if self.needs_all_keys.take().is_some_and(|is_needed| is_needed(self)) {
-                return self.keys.remove_key_limit();
-            }
-            self.has_reached_key_limit = true;
-        }
-
         if let Some(options) = self.census_options
             && self.census.is_none()
         {
@@ -559,12 +540,6 @@ impl ObservedTopic {
     /// Returns whether the keys exceeded their memory limit, so that only a sample was kept.
     pub fn is_memory_full(&self) -> bool {
         self.keys.is_memory_full()
-    }
-
-    /// Returns whether keys were dropped because of their number, so that more memory would not
-    /// have kept them.
-    pub(crate) const fn has_reached_key_limit(&self) -> bool {
-        self.has_reached_key_limit
     }
 
     /// Returns which keys are stored with all their records.

@@ -161,16 +161,6 @@ impl<V: Default + HeapBytes> KeyTable<V> {
         self.max_keys = self.max_keys.min(self.max_bytes / bytes_per_key);
     }
 
-    /// Removes the limit on the number of keys, so that only their memory is limited.
-    pub(crate) fn remove_key_limit(&mut self) {
-        self.max_keys = KeyIndex::MAX_ENTRIES;
-    }
-
-    /// Returns whether the table has too many keys, although their memory is within its limit.
-    pub(crate) fn is_over_key_limit_only(&self) -> bool {
-        self.entries.len() > self.max_keys && self.used_bytes <= self.max_bytes
-    }
-
     /// Returns whether the table has too many keys, or uses too much memory.
     pub(crate) fn is_over_limit(&self) -> bool {
         self.entries.len() > self.max_keys || self.used_bytes > self.max_bytes

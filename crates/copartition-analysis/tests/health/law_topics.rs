@@ -153,6 +153,7 @@ pub(crate) fn generate_kinds(rng: &mut Rng) -> TestResult<Vec<TopicKind>> {
     let (by_crc32, others_by_crc32) = (send(&crc32)?, send(&with_other_ids(&crc32))?);
     let (old_count, others_by_old_count) = (send(&smaller)?, send(&with_other_ids(&smaller))?);
     let [damaged, intact] = damaged_and_intact(ids, count)?;
+    let keyless_letters = from_connect(&vec![new_record(None, 0); 3 * digits.len()]);
     let replayed = with_headers(&first(&text, 1));
     let dead_letters = with_headers(&mix(&[&old_count, &by_crc32]));
     // Spring lets Java's client choose a partition if the topic lacks the one in the header.
@@ -226,6 +227,10 @@ pub(crate) fn generate_kinds(rng: &mut Rng) -> TestResult<Vec<TopicKind>> {
         (
             "two forms, and some of Connect's dead letters",
             mix(&[&digits, &long, &first(&from_connect(&long), 20)]),
+        ),
+        (
+            "two forms, and more dead letters without a key",
+            mix(&[&digits, &long, &keyless_letters]),
         ),
         ("two forms, and a replayed dead letter", chain(&[&replayed, &text, &json])),
         (

@@ -1,9 +1,9 @@
 //! Scenarios in which a few ids of a large topic are also written in a second form.
 
 use copartition::key::{schema_id_prefix, uuid};
-use copartition_analysis::{AnalysisResult, FindingKind, Status};
+use copartition_analysis::{AnalysisResult, FindingKind, MismatchLimit, Status, VerifyOptions};
 
-use super::topic::{JAVA, Record, Topic, report_text};
+use super::topic::{JAVA, PARTITIONS, Record, Topic, report_text};
 use super::{SMALL, Scale, TestResult, new_rng};
 
 type Serializer = fn(u64) -> Vec<u8>;
@@ -311,20 +311,20 @@ fn a_large_topic_does_not_pass_with_more_than_16_schema_ids() -> TestResult {
     Ok(())
 }
 
-/// More keys than `identify` and `verify` store if all have one form.
-const ABOVE_KEY_LIMIT: Scale = Scale { keys: 21_000, key_memory: None };
+/// More keys than the inference hashes, and fewer than fit in memory.
+const STORED: Scale = Scale { keys: 21_000, key_memory: None };
 
 #[test]
 fn the_checks_compare_the_same_keys_if_the_first_have_two_forms() -> TestResult {
-    let ids = || (FIRST_ID..).take(ABOVE_KEY_LIMIT.keys);
+    let ids = || (FIRST_ID..).take(STORED.keys);
     // The payload is an Avro string of 36 bytes, which two types do not share by chance.
     let key = |schema: u64, id| [&[0, 0, 0, 0, 7 + schema as u8, 72], &UUID(id)[..]].concat();
     let duplicates = ids().take(100).map(|id| key(1 - id % 2, id));
     let topic = write_keys(ids().map(|id| key(id % 2, id)).chain(duplicates));
 
-    let split_keys = ABOVE_KEY_LIMIT.split_keys(&topic)?;
-    let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
-    let verified = ABOVE_KEY_LIMIT.verify(&topic)?;
+    let split_keys = STORED.split_keys(&topic)?;
+    let identified = STORED.identify(&topic)?;
+    let verified = STORED.verify(&topic)?;
     assert_eq!([split_keys.status(), identified.status()], [Status::Failed; 2]);
     assert_ne!(verified.status(), Status::Passed);
     for report in [report_text(&identified), report_text(&split_keys), report_text(&verified)] {
@@ -333,43 +333,86 @@ fn the_checks_compare_the_same_keys_if_the_first_have_two_forms() -> TestResult 
     Ok(())
 }
 
+/// Returns the statuses of `verify`, `identify` and `split-keys`.
+fn statuses(scale: Scale, topic: &Topic) -> TestResult<[Status; 3]> {
+    let (verified, identified) = (scale.verify(topic)?, scale.identify(topic)?);
+    Ok([verified.status(), identified.status(), scale.split_keys(topic)?.status()])
+}
+
+/// Returns a topic whose serializer changes once. The `in_flight` newest ids have both forms.
+fn change_serializer([old, new]: [Serializer; 2], counts: [u64; 2], in_flight: u64) -> Topic {
+    let change = FIRST_ID + counts[0];
+    let later_ids = change - in_flight..change + counts[1];
+    write_keys((FIRST_ID..change).map(old).chain(later_ids.map(new)))
+}
+
 #[test]
-fn keys_of_one_form_are_still_sampled() -> TestResult {
-    let random_int: Serializer = |id| INT(id.wrapping_mul(0x9e37_79b9));
+fn ids_in_flight_are_found_if_the_second_form_starts_late() -> TestResult {
+    let topic = change_serializer([TEXT, LONG], [21_000, 3000], 10);
+    assert_eq!(statuses(STORED, &topic)?, [Status::Failed; 3]);
+    Ok(())
+}
+
+#[test]
+fn overlapping_forms_do_not_pass_until_every_key_is_looked_up() -> TestResult {
+    let more_memory = Scale { key_memory: None, ..SMALL };
+    for forms in [[TEXT, LONG], [AVRO, |id| avro(8, id)], [AVRO, AVRO_WITH_REGION]] {
+        // Either form may be the rarer one.
+        for counts in [[2000, 5000], [5000, 2000]] {
+            let faulty = change_serializer(forms, counts, 4);
+            assert!(!statuses(SMALL, &faulty)?.contains(&Status::Passed), "{counts:?}");
+            assert_eq!(more_memory.split_keys(&faulty)?.status(), Status::Failed);
+            let healthy = change_serializer(forms, counts, 0);
+            assert_eq!(statuses(more_memory, &healthy)?, [Status::Passed; 3]);
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn ranges_overlap_even_if_only_their_last_keys_do() -> TestResult {
+    // Only the one key that has both forms starts with the digits of the old ids.
+    let later_ids = (3 * FIRST_ID..).take(2000).chain([FIRST_ID + 77]);
+    let topic = write_keys((FIRST_ID..).take(5000).map(TEXT).chain(later_ids.map(JSON)));
+    assert!(!statuses(SMALL, &topic)?.contains(&Status::Passed));
+    Ok(())
+}
+
+#[test]
+fn unrelated_forms_and_random_bytes_pass_although_their_keys_do_not_fit() -> TestResult {
     let random_long: Serializer = |id| LONG(id.wrapping_mul(0x9e37_79b9_7f4a_7c15));
-    for form in [TEXT, LONG, INT, JSON, UUID, UUID_BYTES, AVRO, random_int, random_long] {
-        let topic = write_keys((FIRST_ID..).take(ABOVE_KEY_LIMIT.keys).map(form));
-        let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
-        assert!(identified.record_counts.sampled, "{}", form(FIRST_ID).escape_ascii());
+    let far_long: Serializer = |id| LONG(id + 5 * FIRST_ID);
+    for forms in [[TEXT, UUID], [TEXT, far_long], [UUID_BYTES; 2], [random_long; 2]] {
+        let topic = change_serializer(forms, [3000, 3000], 0);
+        assert_eq!(statuses(SMALL, &topic)?, [Status::Passed; 3]);
     }
     Ok(())
 }
 
 #[test]
 fn each_doubt_about_many_schemas_names_a_step_that_ends_it() -> TestResult {
-    let with_schemas = |schema_of: &dyn Fn(u64) -> u64, key_count| {
-        write_keys((0..key_count).map(|index| avro(1 + schema_of(index) as u32, FIRST_ID + index)))
+    let with_schemas = |schemas: u64| {
+        write_keys((0..6000).map(|index| avro(1 + (index % schemas) as u32, FIRST_ID + index)))
     };
-    let names = |report: String, step: &str| assert!(report.contains(step), "{report}");
+    let verify_partitions = |scale: Scale, topic: &Topic| -> TestResult<Status> {
+        let max_mismatch = Some(MismatchLimit::Records(0));
+        let options =
+            VerifyOptions { max_mismatch, key_memory: scale.key_memory, ..Default::default() };
+        Ok(topic.analyze(options.start(PARTITIONS)?)?.status())
+    };
 
-    for schemas in [17, 70] {
-        let topic = with_schemas(&|index| index % schemas, 21_000);
-        names(report_text(&SMALL.verify(&topic)?), "Raise --key-memory");
-        assert_eq!(ABOVE_KEY_LIMIT.verify(&topic)?.status(), Status::Passed, "{schemas}");
-        let identified = ABOVE_KEY_LIMIT.identify(&topic)?;
-        if schemas == 70 {
-            names(report_text(&identified), "verify checks only the partitions");
-        } else {
-            assert_eq!(identified.status(), Status::Passed);
-        }
+    assert!(report_text(&SMALL.verify(&with_schemas(17))?).contains("Raise --key-memory"));
+    assert_eq!(statuses(STORED, &with_schemas(17))?, [Status::Passed; 3]);
+
+    for scale in [SMALL, STORED] {
+        let mut topic = with_schemas(70);
+        assert_eq!(statuses(scale, &topic)?, [Status::Unknown; 3]);
+        assert!(report_text(&scale.verify(&topic)?).contains("verify with --max-mismatch 0"));
+        assert_eq!(verify_partitions(scale, &topic)?, Status::Passed);
+
+        let record = topic.records.first_mut().ok_or("no record")?;
+        record.partition = (record.partition + 1) % PARTITIONS.get();
+        assert_eq!(verify_partitions(scale, &topic)?, Status::Failed);
     }
-
-    let mut topic = with_schemas(&|index| index.saturating_sub(20_100) % 20, 21_000);
-    let verified = ABOVE_KEY_LIMIT.verify(&topic)?;
-    assert_eq!(verified.status(), Status::Unknown);
-    names(report_text(&verified), "Run split-keys, which stores more keys, or check the newer");
-    assert_eq!(ABOVE_KEY_LIMIT.split_keys(&topic)?.status(), Status::Passed);
-    topic.records.drain(..20_000);
-    assert_eq!(ABOVE_KEY_LIMIT.verify(&topic)?.status(), Status::Passed);
     Ok(())
 }

@@ -17,13 +17,13 @@ fn stray_record(key: impl Into<Vec<u8>>) -> Record {
 }
 
 #[test]
-fn one_split_key_is_found_on_both_sides_of_the_key_limit() -> TestResult {
+fn one_split_key_is_found_on_both_sides_of_the_inference_limit() -> TestResult {
     let limit = ObservedTopic::MAX_INFERENCE_KEYS;
     for keys in [limit, limit + 1] {
         let scale = Scale { keys, key_memory: None };
         let topic = Topic::new(scale.healthy_records().chain([stray_record("user-1")]));
         let identified = scale.identify(&topic)?;
-        assert_eq!(identified.record_counts.sampled, keys > limit);
+        assert!(!identified.record_counts.sampled);
         assert_eq!(
             (identified.identification.keys, identified.identification.split_keys),
             (keys, 1)

@@ -98,7 +98,7 @@ fn user_key(number: usize) -> String {
 }
 
 impl Scale {
-    /// Returns whether the keys are too many for `split-keys` to store. `identify` stores fewer.
+    /// Returns whether the keys are too many for `split-keys` to store.
     fn exceeds_key_memory(self) -> bool {
         self.key_memory.is_some() || self.keys >= HUGE.keys
     }

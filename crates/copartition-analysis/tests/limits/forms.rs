@@ -71,12 +71,13 @@ fn the_largest_forms_are_compared_among_more_than_64() -> TestResult {
 
 #[test]
 #[ignore = "is slow: the suite `scale` runs it"]
-fn duplicates_among_more_than_100000_keys_are_a_marked_estimate() -> TestResult {
-    for (ids, is_estimate) in [(50_000, false), (120_000, true)] {
-        let totals = split_totals(user_keys(0..ids).flat_map(|id| [format!("\"{id}\""), id]))?;
+fn one_duplicate_is_found_among_all_stored_keys() -> TestResult {
+    let forms: [fn(String) -> String; 2] = [|id| format!("\"{id}\""), |id| format!("{id} ")];
+    for (later_form, duplicate) in forms.into_iter().zip([123_456, 77]) {
+        let later_ids = user_keys(200_000..400_000).chain(user_keys(duplicate..duplicate + 1));
+        let totals = split_totals(user_keys(0..200_000).chain(later_ids.map(later_form)))?;
         let found = totals.ids_in_two_forms.first().ok_or("no duplicates")?;
-        assert_eq!(found.estimated, is_estimate);
-        assert!(found.ids.abs_diff(ids) < ids / 50, "{}", found.ids);
+        assert_eq!((found.ids, found.estimated), (1, false));
     }
     Ok(())
 }

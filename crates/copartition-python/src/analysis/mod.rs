@@ -140,7 +140,7 @@ pub(crate) fn verify(
     let options = VerifyOptions {
         partitioner: asked.get("partitioner", extract_partitioner)?,
         history: asked.get_nullable("history", extract_string)?,
-        max_mismatch: asked.get("max_mismatch", extract_mismatch_limit)?,
+        max_mismatch: asked.get_nullable("max_mismatch", extract_mismatch_limit)?,
         min_keys: asked.get_nullable("min_keys", extract_count)?,
         top: asked.get("top", extract_count)?,
         key_memory: asked.key_memory()?,

@@ -1,7 +1,7 @@
 //! Finds entities that are written in two key forms, such as the text `42` and the `long` 42.
 //!
-//! Nearly every topic has a single form, and then no key is decoded. With several forms, a bounded
-//! sample of each form's keys goes into an [`EntityIndex`], and every key is looked up there.
+//! Nearly every topic has a single form, and then no key is decoded. With several forms, every key
+//! goes into an [`EntityIndex`], and is looked up there.
 //!
 //! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
 //! the keys of one topic that are serialized in the same way.
@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 
 use hashbrown::{HashMap, HashSet};
 
-use super::entity_index::{EntityIndex, GroupedKey, MAX_GROUPS, MatchesByPair, sampling_interval};
+use super::entity_index::{EntityIndex, GroupedKey, MAX_GROUPS, MatchesByPair};
 use super::form_classifier::FormClassifier;
 use super::group::FormGroup;
 use super::result::DuplicateIds;
@@ -46,14 +46,14 @@ pub(super) fn find_form_duplicates(
         else {
             continue;
         };
-        // A match needs both keys to be in their topics' samples, and the first key in the index.
+        // A match needs both keys to be in their topics' samples.
         let (Some(indexed_set), Some(other_set), Some([_, other_key])) =
             (topics.get(indexed.topic_index), topics.get(other.topic_index), &matches.examples)
         else {
             continue;
         };
         let sampling_rate = matches.sampling_rate([indexed_set, other_set]);
-        let scale = sampling_interval(indexed, groups.len()) as f64 / sampling_rate;
+        let scale = 1.0 / sampling_rate;
 
         let mut matched_groups = [indexed.clone(), other.clone()];
         for (group, is_little_endian) in matched_groups.iter_mut().zip(pair.are_little_endian) {
@@ -108,7 +108,7 @@ pub(super) fn has_unchecked_schemas(topic: &KeySet<'_>) -> bool {
 /// Only the [`MAX_GROUPS`] largest groups are kept.
 ///
 /// `EntityIndex::look_up` relies on this order. It can find a match from both keys, and counts it
-/// only when the indexed key has the lower group index: the smaller, more densely sampled group.
+/// only when the indexed key has the lower group index: the smaller group.
 fn build_groups(classifiers: &[FormClassifier<'_>]) -> Option<Vec<FormGroup>> {
     let mut key_counts: HashMap<(usize, KeyForm), usize> = HashMap::new();
     for (topic_index, classifier) in classifiers.iter().enumerate() {

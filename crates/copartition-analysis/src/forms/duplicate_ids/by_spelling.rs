@@ -10,7 +10,7 @@
 
 use hashbrown::HashMap;
 
-use super::group::{FormGroup, MAX_INDEXED_KEYS, ObservedKey};
+use super::group::{FormGroup, ObservedKey};
 use super::matches::MatchCounter;
 use super::result::DuplicateIds;
 use crate::forms::key_set::KeySet;
@@ -19,6 +19,12 @@ use crate::key::key_form::{KeyBody, KeyForm, is_text};
 use crate::key::schema_id_prefix::PrefixDetection;
 use crate::key::spelling::{SPELLINGS, Spelling, find_spellings};
 use crate::sampling::sample_one_in;
+
+/// The most spelled keys that are indexed in order to compare them with each other.
+const MAX_INDEXED_KEYS: usize = 100_000;
+
+/// The most keys that are looked up for a spelling that may be intentional, and so is no fault.
+const MAX_KEYS_PER_NOTICE: usize = 50_000;
 
 /// The longest key in a [`VariantIndex`]. The index copies its keys, so this limits its memory.
 const MAX_VARIANT_KEY_BYTES: usize = 128;
@@ -190,17 +196,13 @@ impl<'a> SpellingSearch<'a> {
             Some(variants) => variants.len(),
             None => self.target.key_set.len().saturating_sub(self.target.spelled_key_count),
         };
-        let max_matches = spelled_keys.min(possible_counterparts);
-        if max_matches == 0 {
+        if spelled_keys == 0 || possible_counterparts == 0 {
             return None;
         }
 
-        // For a fault, a few duplicates among very many keys matter, so only the number of matches
-        // is bounded. A spelling that may be intentional is only a notice, for which a sample will
-        // do.
+        // For a fault, one duplicate among very many keys matters.
         let is_notice = self.spelling.looks_intentional.is_some();
-        let population = if is_notice { spelled_keys } else { max_matches };
-        Some(population.div_ceil(MAX_INDEXED_KEYS / 2))
+        Some(if is_notice { spelled_keys.div_ceil(MAX_KEYS_PER_NOTICE) } else { 1 })
     }
 
     /// Returns the key that would be a duplicate of `key`, or `key` itself if there is none.

@@ -9,12 +9,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::group::{FormGroup, MAX_INDEXED_KEYS, ObservedKey};
+use super::group::{FormGroup, ObservedKey};
 use super::matches::MatchCounter;
 use crate::forms::number_ranges::{NumberRanges, are_numbers};
 use crate::key::entity::{Entity, EntityCandidates, MAX_KEY_FIELDS, MAX_PAYLOAD_LENGTHS};
 use crate::key::key_form::{KeyBody, is_text};
-use crate::sampling::is_index_sampled;
 
 /// The most groups that are compared, which is also the number of bits in a [`GroupSet`]. Keys with
 /// more forms, such as JSON objects whose field names are ids, do not come from a few producers.
@@ -55,13 +54,7 @@ impl GroupPair {
 /// The matches that the lookups have found so far.
 pub(super) type MatchesByPair = BTreeMap<GroupPair, MatchCounter>;
 
-/// Returns n, such that one key in n of the group is indexed. Each of the `group_count` groups
-/// gets an equal share of [`MAX_INDEXED_KEYS`].
-pub(super) fn sampling_interval(group: &FormGroup, group_count: usize) -> usize {
-    group.key_count.div_ceil(MAX_INDEXED_KEYS / group_count).max(1)
-}
-
-/// A sample of each group's keys, searchable by the entities that they may name.
+/// The keys of all groups, searchable by the entities that they may name.
 pub(super) struct EntityIndex<'a> {
     keys: Vec<GroupedKey<'a>>,
     /// Each entity with the index of its key in `keys`, sorted by the entity's digest.
@@ -81,35 +74,26 @@ struct DecodedKey<'a> {
 }
 
 impl<'a> EntityIndex<'a> {
-    /// Indexes a sample of `all_keys`. In the same pass, adds every key's records to its group.
+    /// Indexes `all_keys`. In the same pass, adds every key's records to its group.
     pub(super) fn new(
         groups: &mut [FormGroup],
         number_ranges: &'a [NumberRanges],
         all_keys: impl Iterator<Item = GroupedKey<'a>>,
     ) -> Self {
-        let group_count = groups.len();
-        let mut visited_by_group = vec![0_usize; group_count];
         let mut keys = Vec::new();
         let mut entities = Vec::new();
         let mut payload_lengths = BTreeSet::new();
         for GroupedKey { group_index, key } in all_keys {
-            let (Some(group), Some(visited)) =
-                (groups.get_mut(group_index), visited_by_group.get_mut(group_index))
-            else {
-                continue;
-            };
+            let Some(group) = groups.get_mut(group_index) else { continue };
             group.add_records(key);
 
-            if is_index_sampled(*visited, sampling_interval(group, group_count)) {
-                // No payload lengths are passed, because only lookups try to remove an added field.
-                let candidates = decode_key(key.bytes, group, number_ranges, &[]);
-                entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));
-                keys.push(GroupedKey { group_index, key });
-                if group.form.schema_prefix.is_some() {
-                    payload_lengths.insert(group.form.payload(key.bytes).len());
-                }
+            // No payload lengths are passed, because only lookups try to remove an added field.
+            let candidates = decode_key(key.bytes, group, number_ranges, &[]);
+            entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));
+            keys.push(GroupedKey { group_index, key });
+            if group.form.schema_prefix.is_some() {
+                payload_lengths.insert(group.form.payload(key.bytes).len());
             }
-            *visited += 1;
         }
 
         entities.sort_unstable();
@@ -155,8 +139,7 @@ impl<'a> EntityIndex<'a> {
                 *matched_groups |= group_bit;
 
                 // A direct match is found from both of its keys, and must count once. It counts
-                // when the hit is in the smaller group, which has the lower index and the denser
-                // sample.
+                // when the hit is in the smaller group, which has the lower index.
                 let pair = GroupPair {
                     indexed_group: hit.group_index,
                     other_group: group_index,

@@ -8,7 +8,7 @@ use crate::observed::ObservedTopic;
 /// The key forms that could not be compared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum UncomparedForms {
-    /// Too few keys of the two forms with these descriptions are known.
+    /// Not every key of the rarer form was looked up in the other. These are their descriptions.
     Pair([String; 2]),
     /// There are too many schema ids to compare the keys of each with all others.
     TooManySchemas,
@@ -30,16 +30,18 @@ impl UncomparedForms {
         Some(Self::Pair(find_fault(find_duplicate_ids(topics))?.describe_forms()))
     }
 
-    /// Returns what to do if some forms of `topic` could not be compared.
-    pub(crate) fn hint(topic: &ObservedTopic) -> &'static str {
-        if topic.has_reached_key_limit() {
-            "Run split-keys, which stores more keys, or check the newer records alone, with --since"
-        } else if topic.census().is_some() {
-            "Raise --key-memory"
-        } else {
+    /// Returns what to do about these forms of `topic`.
+    pub(crate) fn hint(&self, topic: &ObservedTopic) -> &'static str {
+        match self {
+            Self::Pair(_) => "Raise --key-memory",
+            Self::TooManySchemas if topic.census().is_some() => {
+                "Raise --key-memory. To check only the partitions, run verify with --max-mismatch 0"
+            }
             // All keys are stored, so the forms themselves are too many.
-            "Check a period with fewer schemas, with --since and --until. For all records, verify \
-             checks only the partitions"
+            Self::TooManySchemas => {
+                "Check a period with fewer schemas, with --since and --until. To check only the \
+                 partitions, run verify with --max-mismatch 0"
+            }
         }
     }
 

@@ -75,11 +75,18 @@ pub(crate) struct StratumSample {
     keys: KeyTable<OccurrenceList>,
     records: u64,
     period: Option<Span>,
+    /// The smallest and the largest of all keys. Shorter keys are smaller, as numbers in text are.
+    extremes: [Vec<u8>; 2],
 }
 
 impl StratumSample {
     pub(crate) fn keys(&self) -> impl Iterator<Item = &[u8]> {
         self.keys.iter().map(|(key, _)| key)
+    }
+
+    /// Returns the smallest and the largest of all keys, which the sample rarely has.
+    pub(crate) fn extremes(&self) -> impl Iterator<Item = &[u8]> {
+        self.extremes.iter().map(Vec::as_slice)
     }
 
     /// Returns the fraction of the stratum's keys that is kept.
@@ -131,6 +138,12 @@ impl FormSamples {
     ) -> Option<usize> {
         let index = known_index.or_else(|| self.classify(key))?;
         let sample = self.samples.get_mut(index)?;
+        let [smallest, largest] = &mut sample.extremes;
+        if (key.len(), key) > (largest.len(), largest) {
+            key.clone_into(largest);
+        } else if (key.len(), key) < (smallest.len(), smallest) {
+            key.clone_into(smallest);
+        }
         for occurrence in occurrences {
             sample.records = sample.records.saturating_add(occurrence.records);
             if let Some(added) = Span::from_occurrences([occurrence]) {
@@ -151,7 +164,8 @@ impl FormSamples {
                 self.serializer_count += 1;
             }
             let keys = KeyTable::new(MAX_KEYS_PER_STRATUM, self.bytes_per_stratum);
-            self.samples.push(StratumSample { stratum, keys, records: 0, period: None });
+            let extremes = [key.to_vec(), key.to_vec()];
+            self.samples.push(StratumSample { stratum, keys, records: 0, period: None, extremes });
             self.samples.len() - 1
         }))
     }

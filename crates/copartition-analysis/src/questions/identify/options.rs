@@ -5,7 +5,6 @@ use copartition::PartitionCount;
 use super::result::{Identified, ReportContext};
 use crate::analysis::Analysis;
 use crate::error::Error;
-use crate::forms::has_several_forms;
 use crate::health::CheckCommand;
 use crate::inference::new_checked_topic;
 use crate::key::KeyDisplay;
@@ -39,8 +38,7 @@ impl IdentifyOptions {
     pub fn start(self, partitions: PartitionCount) -> Result<IdentifyAnalysis, Error> {
         let key_memory = self.key_memory.unwrap_or(IDENTIFY_KEY_MEMORY);
         Ok(IdentifyAnalysis {
-            observed: new_checked_topic(partitions, ObservedTopic::MAX_INFERENCE_KEYS, key_memory)
-                .with_all_keys_if(has_several_forms),
+            observed: new_checked_topic(partitions, usize::MAX, key_memory),
             redact_labels: self.redact_labels,
             context: ReportContext {
                 key_display: Some(self.key_display),
