@@ -127,7 +127,7 @@ pub use key::{
 pub use observed::{KeyOccurrence, ObservedTopic};
 pub use questions::check_config::{
     CheckConfigOptions, CheckedConfig, ClientLikeness, ClientNote, Effect, FileSetting,
-    PathSegment, ProducerScope, SettingFinding, SettingValue,
+    PathSegment, ProducerScope, SettingFinding, SettingValue, without_references,
 };
 pub use questions::choose_key::{
     ChooseKeyAnalysis, ChooseKeyOptions, KeyChoice, KeyVerdict, MadeFrom, PossibleKey,
@@ -148,7 +148,8 @@ pub use questions::explain::{
 };
 #[cfg(feature = "command")]
 pub use questions::find::{
-    Elsewhere, Find, FindOptions, FoundOn, FoundRecord, KeyConsumer, KeyGroup, WriteOrder,
+    Elsewhere, Find, FindOptions, FoundOn, FoundRecord, GroupProgress, KeyConsumer, KeyGroup,
+    WriteOrder,
 };
 #[cfg(feature = "command")]
 pub use questions::group::{CoordinatorInfo, GroupCoordinator, GroupOptions, GroupPartition};

@@ -8,7 +8,9 @@
 
 #![expect(clippy::unwrap_used, reason = "a test must stop if its file cannot be read")]
 
-use copartition_analysis::{AnalysisResult, CheckConfigOptions, CheckedConfig};
+use copartition_analysis::{
+    AnalysisResult, CheckConfigOptions, CheckedConfig, Effect, without_references,
+};
 use copartition_input::parse_settings;
 
 /// The class name for which `RR` stands in files and arguments.
@@ -600,53 +602,119 @@ fn the_opentelemetry_exporters_settings_are_known_as_its_files_write_them() {
 }
 
 /// Files in which a Spring producer gets settings from a source that is not read.
-const FILES_WITH_IMPORTS: [(&str, &str); 10] = [
+const FILES_WITH_REFERENCES: [(&str, &str); 18] = [
     ("a.yml", "spring.config.import: kafka.yml"),
     ("a.yml", "spring: {config: {import: [a.yml, b.yml]}, kafka.consumer.group-id: g}"),
     ("a.yml", "spring: {config.import: a.yml, kafka.producer: {bootstrap-servers: k, acks: 1}}"),
-    ("a.properties", "spring.config.import[0]=configserver:\nspring.kafka.bootstrap-servers=k"),
+    ("a.yml", "spring: {cloud: {config: {uri: 'http://config:8888'}}}"),
+    ("a.properties", "spring.config.import[0]=configserver:\nspring.config.import[1]=a.yml"),
+    ("a.properties", "quarkus.config.locations=kafka.properties"),
     ("a.env", "SPRING_CONFIG_ADDITIONALLOCATION=/config/"),
     ("a.yml", "services: {a: {environment: [SPRING_CONFIG_ADDITIONAL_LOCATION=/config/]}}"),
     ("a.yml", "services: {spring: {environment: {JAVA_OPTS: -Dspring.config.location=/a.yml}}}"),
     ("a.yml", "services: {a: {command: [java, -jar, a.jar, --spring.config.location=/a.yml]}}"),
     ("a.yml", "services: {a: {extends: {file: common.yml, service: base}}}"),
-    ("a.yml", "services: {a: {env_file: a.env}}"),
+    ("a.yml", "services: {a: {env_file: [a.env, b.env]}}"),
+    ("a.yml", "services: {a: {environment: [JAVA_TOOL_OPTIONS]}}"),
+    ("a.yml", "services: {a: {environment: ['JAVA_OPTS=${JAVA_OPTS} -Xmx1g']}}"),
+    ("a.yml", "services: {a: {environment: {SPRING_APPLICATION_JSON: $SETTINGS}}}"),
+    ("a.yml", "include: [orders/compose.yml, {path: billing/compose.yaml, env_file: a.env}]"),
+    ("a.yml", "{include: [base], services: {db: {image: postgres}}}"),
+    ("a.yml", "containers: [{envFrom: [{configMapRef: {name: a}}, {secretRef: {name: b}}]}]"),
 ];
 
-/// Returns the argument that a finding advises for another source without a partitioner.
-fn advised_argument(checked: &CheckedConfig) -> &str {
-    let mut hints = checked.settings.iter().filter_map(|it| it.text.split_once("none, pass "));
-    let argument = hints.next().unwrap().1;
-    // Without `--`, the CLI would take an argument that starts with a hyphen for an option.
-    assert!(!argument.starts_with("'-"), "{argument}");
-    argument.trim_start_matches("-- ").trim_matches('\'')
+/// Checks a file as `--ignore-references` does.
+fn check_own_settings(client: &str, name: &str, text: &str) -> CheckedConfig {
+    let file = parse_settings(name, text.replace("RR", ROUND_ROBIN).as_bytes()).unwrap();
+    CheckConfigOptions::default().run_with_file(client, &without_references(&file)).unwrap()
 }
 
 #[test]
-fn a_source_that_is_not_read_does_not_pass_until_an_argument_decides() {
-    for (name, text) in FILES_WITH_IMPORTS {
+fn a_reference_is_reported_once_and_does_not_pass_until_it_is_ignored() {
+    for (name, text) in FILES_WITH_REFERENCES {
         for client in ["spring-kafka", "java", "java@2.4"] {
             let checked = check(client, name, text, &[]);
             assert_eq!(checked.passed, None, "{text}");
-            let decided = check(client, name, text, &[advised_argument(&checked)]);
-            assert_eq!(decided.passed, Some(true), "{text}");
+            let [finding] = &checked.settings[..] else { panic!("{text}: {checked:?}") };
+            assert!(finding.effect == Effect::Unknown && finding.text.ends_with("-references"));
+
+            // A file that has nothing but references is empty without them.
+            let own = check_own_settings(client, name, text);
+            let expected = (!own.unrelated_names.is_empty()).then_some(true);
+            assert_eq!((own.passed, own.settings.len()), (expected, 0), "{text}");
         }
     }
 }
 
 #[test]
-fn every_client_has_an_argument_for_its_default() {
-    let text = "services: {a: {extends: base}}";
-    for row in copartition::CLIENTS.iter().filter(|row| row.default && row.is_current()) {
-        let expected = CheckConfigOptions::default().run(row.name).unwrap().partitioner;
-        let checked = check(row.name, "a.yml", text, &[]);
-        let argument = advised_argument(&checked).replace(r"'\''", "'").replace("'\"'\"'", "'");
-        assert_eq!(
-            check(row.name, "a.yml", text, &[&argument]).partitioner,
-            expected,
-            "{argument}"
-        );
+fn ignoring_references_gives_the_result_of_the_file_without_them() {
+    const SPRING: &str = "SPRING_KAFKA_PRODUCER_PROPERTIES_PARTITIONER";
+    let mut rng = fastrand::Rng::with_seed(1);
+    let mut statuses = std::collections::BTreeSet::new();
+    for _ in 0..100 {
+        let (mut whole, mut own) = (String::from("services:\n"), String::from("services:\n"));
+        for service in 0..rng.usize(1..4) {
+            let image = rng.choice(["postgres", "shop", "billing"]).unwrap();
+            let variable = match rng.usize(..5) {
+                0 => format!("{SPRING}_CLASS=RR"),
+                1 => format!("{SPRING}_IGNORE_KEYS=maybe"),
+                2 => "SPRING_KAFKA_BOOTSTRAP_SERVERS=kafka".into(),
+                _ => "PORT=80".into(),
+            };
+            let settings =
+                format!("  s{service}:\n    image: {image}\n    environment:\n    - {variable}\n");
+            let references = [
+                "",
+                "    extends: {file: common.yml, service: base}\n",
+                "    env_file: [a.env, b.env]\n",
+                "    - JAVA_OPTS=${JAVA_OPTS}\n",
+                "    - SPRING_CONFIG_IMPORT=a.yml\n",
+            ];
+            own += &settings;
+            whole += &(settings + rng.choice(references).unwrap());
+        }
+
+        let expected = check("spring-kafka", "a.yml", &own, &[]);
+        let ignored = check_own_settings("spring-kafka", "a.yml", &whole);
+        assert_eq!(format!("{ignored:?}"), format!("{expected:?}"), "{whole}");
+
+        // A reference hides no faulty setting, and can only add a doubt.
+        let passed = check("spring-kafka", "a.yml", &whole, &[]).passed;
+        assert!(passed == expected.passed || (passed.is_none() && expected.passed != Some(false)));
+        statuses.insert(expected.passed);
     }
+    assert_eq!(statuses.len(), 3);
+}
+
+#[test]
+fn a_reference_may_correct_a_default_but_not_a_setting() {
+    let service =
+        |variable| format!("services: {{a: {{env_file: a.env, environment: [{variable}]}}}}");
+    assert_eq!(check(DOTNET, "a.yml", &service("Kafka__Acks=1"), &[]).passed, None);
+    assert_eq!(check_own_settings(DOTNET, "a.yml", &service("Kafka__Acks=1")).passed, Some(false));
+
+    let text = "{spring.config.import: a.yml, partitioner: consistent}";
+    assert_eq!(check("librdkafka", "a.yml", text, &[]).passed, Some(false));
+}
+
+#[test]
+fn passed_on_options_that_name_a_partitioner_are_not_ignored() {
+    let text = "services: {a: {environment: ['JAVA_OPTS=${JAVA_OPTS} -Dpartitioner.class=RR']}}";
+    assert_eq!(check_own_settings("java", "a.yml", text).passed, None);
+}
+
+#[test]
+fn producers_times_their_relevant_settings_are_limited() {
+    let check_with = |shared_settings: usize| {
+        let producers = (0..40).map(|id| format!("p{id}.acks=1\n"));
+        let shared = (0..shared_settings).map(|id| format!("partition{id}=1\n"));
+        let text: String = producers.chain(shared).collect();
+        let file = parse_settings("a.properties", text.as_bytes()).unwrap();
+        CheckConfigOptions::default().run_with_file("java", &file)
+    };
+    assert_eq!(check_with(50).unwrap().producers.len(), 40);
+    let error = check_with(51).unwrap_err().to_string();
+    assert!(error.contains("2000") && error.ends_with("got 2040"), "{error}");
 }
 
 #[test]

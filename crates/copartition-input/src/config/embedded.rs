@@ -44,8 +44,10 @@ enum ValueContent {
     Plain,
     /// Embedded settings, and the path segment that leads into the value.
     Settings(PathSegment, Vec<FileSetting>),
-    /// Embedded settings that cannot be parsed, or are not in this file.
+    /// Embedded settings that cannot be parsed, or an embedded file whose content is elsewhere.
     Unparsed,
+    /// A program's startup options that are not in this file.
+    PassedOn,
 }
 
 /// Adds `outer` to `expanded`, or else recursively the settings that its value holds.
@@ -65,6 +67,9 @@ fn add_expanded(
         }
         ValueContent::Settings(segment, settings) if depth < MAX_EMBEDDING_DEPTH => {
             (segment, settings)
+        }
+        ValueContent::PassedOn => {
+            return expanded.push(FileSetting { value: SettingValue::PassedOn, ..outer });
         }
         _ => return expanded.push(FileSetting { value: SettingValue::Unparsed, ..outer }),
     };
@@ -104,25 +109,31 @@ fn parse_content(setting: &FileSetting) -> ValueContent {
     let is_jvm_options = ["javaopts", "javaoptions", "javatooloptions", "jvmopts", "kafkaopts"]
         .iter()
         .any(|suffix| normalized_name.ends_with(suffix));
-    let holds_settings = is_spring_json || is_jvm_options || is_file_name(name);
+    let holds_options = is_spring_json || is_jvm_options;
+    let holds_settings = holds_options || is_file_name(name);
 
     let text = match setting.value_text().map(str::trim) {
         None if holds_settings && setting.value == SettingValue::External => {
-            return ValueContent::Unparsed;
+            return if holds_options { ValueContent::PassedOn } else { ValueContent::Unparsed };
         }
         None | Some("") => return ValueContent::Plain,
         Some(text) => text,
     };
-    // A variable or a template is filled in only at deployment. A Secret's file has NULs if it is
-    // in UTF-16 without a byte order mark.
-    if holds_settings && (text.starts_with('$') || text.starts_with("{{") || text.contains('\0')) {
-        return ValueContent::Unparsed;
-    }
-
     let lowercase = text.to_ascii_lowercase();
     let mentions_partitioning = ["partit", "balancer"].iter().any(|word| lowercase.contains(word));
     let is_about_kafka = mentions_partitioning
         || ["bootstrap", "broker"].iter().any(|word| lowercase.contains(word));
+
+    // A variable or a template is filled in only at deployment.
+    let is_placeholder = text.starts_with('$') || text.starts_with("{{");
+    if holds_options && is_placeholder && !mentions_partitioning {
+        return ValueContent::PassedOn;
+    }
+    // A Secret's file has NULs if it is in UTF-16 without a byte order mark.
+    if holds_settings && (is_placeholder || text.contains('\0')) {
+        return ValueContent::Unparsed;
+    }
+
     let is_command = ["args", "command", "entrypoint"].contains(&name);
     let is_item = matches!(setting.path.last(), Some(PathSegment::Item(_)));
 

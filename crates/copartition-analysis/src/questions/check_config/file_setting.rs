@@ -49,6 +49,8 @@ pub enum SettingValue {
     External,
     /// The value contains further settings, which could not be parsed.
     Unparsed,
+    /// The value is a program's startup options, which come from elsewhere: `JAVA_OPTS=${JAVA_OPTS}`.
+    PassedOn,
 }
 
 impl FileSetting {

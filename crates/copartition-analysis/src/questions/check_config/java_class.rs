@@ -37,11 +37,11 @@ pub(super) fn find_installed(
 /// Returns whether `setting` selects copartition's class with a known partitioner, or is one of the
 /// [`CLASS_OPTIONS`] of such a class.
 pub(super) fn is_class_or_its_option(setting: &Setting<'_>, all_settings: &[Setting<'_>]) -> bool {
-    if find_installed(setting, all_settings).is_some() {
-        return true;
-    }
-    all_settings.iter().filter(|class| find_installed(class, all_settings).is_some()).any(|class| {
-        let class_prefix = class.prefix_before(CLASS_SETTING);
-        CLASS_OPTIONS.iter().any(|option| setting.prefix_before(option) == class_prefix)
-    })
+    let class = match CLASS_OPTIONS.iter().find_map(|option| setting.prefix_before(option)) {
+        None => Some(setting),
+        prefix => all_settings.iter().find(|class| {
+            class.value == Some(CLASS_NAME) && class.prefix_before(CLASS_SETTING) == prefix
+        }),
+    };
+    class.is_some_and(|class| find_installed(class, all_settings).is_some())
 }

@@ -29,6 +29,8 @@ pub(super) struct MergedEvaluation {
     pub(super) is_back_end_known: bool,
     /// Whether a setting selects the partitioner of every producer.
     pub(super) has_partitioner_choice: bool,
+    /// Whether a setting selects the partitioner of any producer.
+    pub(super) has_any_partitioner_choice: bool,
     pub(super) producers: Vec<CheckedProducer>,
 }
 
@@ -49,7 +51,7 @@ impl MergedEvaluation {
         let mut producers = Vec::new();
         let mut common_notes: Vec<ClientNote> = Vec::new();
         let mut is_back_end_known = true;
-        let mut has_partitioner_choice = true;
+        let mut producers_with_choice = 0;
 
         for producer in &scopes.producers {
             let config = client.with_settings(scopes.settings_of(producer));
@@ -62,7 +64,7 @@ impl MergedEvaluation {
                 common_notes.retain(|common| notes.iter().any(|note| note.text == common.text));
             }
             is_back_end_known &= config.is_back_end_known();
-            has_partitioner_choice &= config.has_partitioner_choice();
+            producers_with_choice += usize::from(config.has_partitioner_choice());
             producers.push(checked);
         }
 
@@ -72,10 +74,18 @@ impl MergedEvaluation {
             unrelated_names: Vec::new(),
             notes: common_notes,
             is_back_end_known,
-            has_partitioner_choice,
+            has_partitioner_choice: producers_with_choice == producers.len(),
+            has_any_partitioner_choice: producers_with_choice > 0,
             producers,
         };
         for (scoped, finding) in scopes.settings.iter().zip(worst_findings) {
+            // The items of a list of references have one name, and are reported once.
+            let previous_name = merged.findings.last().map(|previous| previous.setting.as_str());
+            if scoped.setting.reference().is_some()
+                && previous_name == Some(scoped.setting.display_name())
+            {
+                continue;
+            }
             match finding.or_else(|| build_role_finding(client, scoped)) {
                 Some(finding) => merged.findings.push(finding),
                 None => merged.add_unrelated_name(scoped),
@@ -157,6 +167,7 @@ fn check_producer(
             *worst = Some(finding);
         }
     }
+    setting_names.dedup();
     CheckedProducer { name: producer.name.clone(), decision, setting_names, java_reset_lines }
 }
 

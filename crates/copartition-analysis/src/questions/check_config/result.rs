@@ -62,6 +62,12 @@ pub struct CheckedConfig {
     /// Whether the file has no settings, and no argument selects a partitioner either.
     #[serde(skip)]
     pub(super) has_only_empty_file: bool,
+    /// Whether the file refers to a source that is not read.
+    #[serde(skip)]
+    pub(super) has_references: bool,
+    /// Whether a setting selects the partitioner of any producer.
+    #[serde(skip)]
+    pub(super) has_partitioner_choice: bool,
 }
 
 /// One of several producers in a configuration.

@@ -177,7 +177,9 @@ impl<'a> Setting<'a> {
         }
         match file_value {
             SettingValue::None => {}
-            SettingValue::External => self.uncertainty = Some(Uncertainty::ExternalValue),
+            SettingValue::External | SettingValue::PassedOn => {
+                self.uncertainty = Some(Uncertainty::ExternalValue);
+            }
             SettingValue::Unparsed => self.uncertainty = Some(Uncertainty::UnparsedSettings),
             SettingValue::Exact(text) | SettingValue::Property(text) | SettingValue::Ini(text) => {
                 self.restore_literal_value(text.expose().trim(), quote_handling);

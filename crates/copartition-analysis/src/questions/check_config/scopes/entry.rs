@@ -141,15 +141,22 @@ impl Entry {
         let is_code = last_name.is_some_and(|name| name.starts_with(['"', '\'']));
         let public_path = path.get(..setting.public_segment_count).unwrap_or(path);
 
+        let mut full_name = setting.dotted_name();
+        if usage.reference.is_some() {
+            full_name = join_path(Reference::list_path(path, usage.program_path_length));
+            // A properties file writes the items of a list as `name[0]`.
+            if let Some((list, _)) = full_name.strip_suffix(']').and_then(|it| it.rsplit_once('['))
+            {
+                full_name.truncate(list.len());
+            }
+        }
+
         Self {
             text: match setting.value_text() {
                 Some(value) => format!("{name}={}", value.trim()),
                 None => name,
             },
-            names_in_file: Some(NamesInFile {
-                full: setting.dotted_name(),
-                public: join_path(public_path),
-            }),
+            names_in_file: Some(NamesInFile { full: full_name, public: join_path(public_path) }),
             file_value: if is_code { SettingValue::None } else { setting.value.clone() },
             reference: usage.reference,
             context_levels: context.levels,

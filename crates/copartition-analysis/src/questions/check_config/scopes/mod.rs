@@ -24,13 +24,17 @@ pub(super) use self::entry::Entries;
 use self::entry::{Entry, Origin};
 use self::evidence::SettingEvidence;
 use self::programs::Program;
+pub use self::programs::without_references;
 use self::role::Role;
 use super::client_config::ClientConfig;
 use super::setting::Setting;
 
-/// The largest number of producers that is accepted. Each producer is evaluated with all settings
-/// that reach it, so this limit bounds the running time.
+/// The largest number of producers that is accepted.
 const MAX_PRODUCERS: usize = 200;
+
+/// The most relevant settings that are accepted, where a setting counts once for each producer that
+/// it reaches. Each producer is evaluated with all of its own, so this bounds the running time.
+const MAX_EVALUATED_SETTINGS: usize = 2000;
 
 /// The settings of a file and of the arguments, grouped by producer.
 pub(super) struct Scopes<'a> {
@@ -94,6 +98,13 @@ impl<'a> Scopes<'a> {
                     return Err(Error::key_range(subject, 1, MAX_PRODUCERS, "more"));
                 }
             }
+        }
+
+        let evaluated: usize =
+            producers.iter().map(|producer| producer.setting_indexes.len()).sum();
+        if evaluated > MAX_EVALUATED_SETTINGS {
+            let subject = "the number of producers times their settings that may affect partitions";
+            return Err(Error::key_range(subject, 0, MAX_EVALUATED_SETTINGS, evaluated));
         }
         Ok(Self { settings, producers, other_services })
     }

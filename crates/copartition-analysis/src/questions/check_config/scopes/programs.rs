@@ -5,7 +5,7 @@
 //! other file describes a single program. A program is identified by its **root**, which is the
 //! path that all its settings start with, such as `services.orders`.
 
-use super::super::file_setting::{FileSetting, PathSegment, SettingValue};
+use super::super::file_setting::{FileSetting, PathSegment};
 use super::super::reference::Reference;
 
 /// A program, and the settings that it receives.
@@ -99,6 +99,14 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<SettingU
     resolve_references(&structure, &mut programs, &mut usages);
     rule_out_unrelated_services(file, &mut programs, &usages);
     (programs.into_iter().map(|rooted| rooted.program).collect(), usages)
+}
+
+/// Returns the settings of `file` without those that refer to a source that is not read, such as
+/// `env_file` or `spring.config.import`. With them, a check cannot tell what that source could change.
+pub fn without_references(file: &[FileSetting]) -> Vec<FileSetting> {
+    let (_, usages) = find_programs(file);
+    let own_settings = file.iter().zip(usages).filter(|(_, usage)| usage.reference.is_none());
+    own_settings.map(|(setting, _)| setting.clone()).collect()
 }
 
 /// A program, and the path that all its own settings start with.
@@ -242,9 +250,13 @@ impl<'a> KubernetesResource<'a> {
 
 impl<'a> FileStructure<'a> {
     fn detect(file: &'a [FileSetting]) -> Self {
-        let is_compose = file.iter().any(|setting| {
-            top_level_name(&setting.path) == "services"
-                && COMPOSE_SERVICE_FIELDS.contains(&name_at(&setting.path, COMPOSE_ROOT_LENGTH))
+        let names_file = |value: &str| value.ends_with(".yml") || value.ends_with(".yaml");
+        let is_compose = file.iter().any(|setting| match top_level_name(&setting.path) {
+            "services" => {
+                COMPOSE_SERVICE_FIELDS.contains(&name_at(&setting.path, COMPOSE_ROOT_LENGTH))
+            }
+            "include" => setting.value_text().is_some_and(names_file),
+            _ => false,
         });
         let resources =
             file.iter().filter_map(|setting| KubernetesResource::from_kind_field(setting, file));
@@ -339,17 +351,16 @@ impl<'a> FileStructure<'a> {
     /// Returns how the program at `root` uses `setting`.
     fn find_usage(&self, setting: &FileSetting, root: &[PathSegment]) -> SettingUsage {
         let path = setting.path.as_slice();
-        let is_empty = setting.value == SettingValue::None || setting.value_text() == Some("");
-        let import =
-            (!is_empty && Reference::is_spring_import(path)).then_some(Reference::SpringImport);
+        let import = Reference::is_import(setting).then_some(Reference::Import);
         // The file's parser has already copied the value that `valueFrom` names into its variable.
         let is_value_reference = path.iter().any(|segment| segment.name() == Some("valueFrom"));
         if root.is_empty() {
             let is_template = self.is_compose && top_level_name(path).starts_with("x-");
+            let is_include = self.is_compose && top_level_name(path) == "include";
             return SettingUsage {
                 program_path_length: 0,
                 is_inert: is_template || is_value_reference,
-                reference: import,
+                reference: if is_include { Some(Reference::Include) } else { import },
             };
         }
 
