@@ -8,7 +8,7 @@ use copartition_analysis::records::RecordMetadata;
 use copartition_analysis::report::TerminalOptions;
 use copartition_analysis::{
     AnalysisResult, ComparedWithGroup, Error, Find, FindOptions, GroupDescription, GroupMember,
-    GroupState, KeyDisplay, ObservedTopic, Status, TopicToCompare, compare,
+    GroupProgress, GroupState, KeyDisplay, ObservedTopic, Status, TopicToCompare, compare,
 };
 use copartition_input::{InputFormat, ReadOptions, open};
 
@@ -17,9 +17,10 @@ type TestResult<T = ()> = Result<T, Box<dyn std::error::Error>>;
 const TOPICS: [&str; 3] = ["orders", "payments", "refunds"];
 
 /// The states in which a group's members are not known, each with a part of its explanation.
-const UNSTABLE_STATES: [(GroupState, &str); 3] = [
+const UNSTABLE_STATES: [(GroupState, &str); 4] = [
+    (GroupState::Empty, "has no members. A consumer that uses assign() is not a member"),
     (GroupState::Rebalancing, "is rebalancing"),
-    (GroupState::Unknown, "does not exist, or it uses group.protocol=streams"),
+    (GroupState::Unknown, "was not found. Check its name. "),
     (GroupState::NotDescribed, "cannot be described"),
 ];
 
@@ -36,6 +37,7 @@ pub(crate) fn stable_group(assignor: &str, assignments: &[&str]) -> GroupDescrip
             member_id: format!("member-{name}"),
             client_id: format!("client-{name}"),
             host: format!("/host-{name}"),
+            instance_id: None,
         };
         (member, partitions)
     });
@@ -70,8 +72,12 @@ fn compare_copartitioned(group: &GroupDescription) -> TestResult<ComparedWithGro
 }
 
 /// Searches `orders` for `user-3`, which Java puts on partition 5 of 6. `rows` are its records, as
-/// CSV with the columns `key,partition,offset`. The group has committed offset 8 on partition 5.
+/// CSV with the columns `key,partition,offset`. The group has committed offset 8 of 20.
 fn find_with_group(rows: &str, group: &GroupDescription) -> TestResult<Find> {
+    find_with_commit(rows, group, 8)
+}
+
+fn find_with_commit(rows: &str, group: &GroupDescription, offset: i64) -> TestResult<Find> {
     let options =
         FindOptions { topic: "orders".into(), all_partitions: true, ..Default::default() };
     let mut find = options.start(Some(b"user-3"), PartitionCount::try_from(6)?)?;
@@ -84,7 +90,7 @@ fn find_with_group(rows: &str, group: &GroupDescription) -> TestResult<Find> {
     let csv = Box::new(std::io::Cursor::new(format!("key,partition,offset\n{rows}")));
     let mut source = open(InputFormat::Csv, "orders.csv", csv, &fields)?;
     find.read_source(source.as_mut(), |_| Ok::<_, Error>(()))?;
-    find.add_group(group, &[None, None, None, None, None, Some(8)]);
+    find.add_group(group, &[GroupProgress { committed_offset: Some(offset), end_offset: 20 }; 6]);
     Ok(find)
 }
 
@@ -99,6 +105,11 @@ fn the_assignor_decides_what_equal_and_different_members_prove() -> TestResult {
     for (assignor, payments, status, fix) in [
         ("range", "aab", Status::Passed, ""),
         ("range", "aaa", Status::Failed, "subscribe every member to both"),
+        ("range", "aba", Status::Failed, "version may have a range that is not Kafka's"),
+        ("range", "aa-", Status::Unknown, "restart the consumers"),
+        ("range", "ab-", Status::Unknown, "restart the consumers"),
+        ("faust", "aab", Status::Unknown, "keep the assignor faust"),
+        ("faust", "aba", Status::Failed, "keep that assignor"),
         ("stream", "aab", Status::Passed, ""),
         ("stream", "aba", Status::Unknown, ""),
         ("roundrobin", "aab", Status::Unknown, "stop all members, and start them with"),
@@ -119,7 +130,7 @@ fn the_assignor_decides_what_equal_and_different_members_prove() -> TestResult {
 fn a_group_without_a_known_assignment_never_passes_and_hides_no_fault() -> TestResult {
     let together = stable_group("range", &["aab", "aab"]);
     let mut groups = vec![
-        (GroupDescription::without_members("billing", GroupState::Empty), "is empty"),
+        (stable_group("range", &["aab", "a--"]), "has 2 partitions of payments"),
         (stable_group("range", &["aab"]), "does not read payments"),
         (stable_group("range", &["aa-", "aa-"]), "has partition 2 of orders"),
         (stable_group("range", &["aab", "a-b"]), "has partition 1 of payments"),
@@ -177,18 +188,70 @@ fn the_committed_offset_is_past_a_record_only_if_it_is_greater() -> TestResult {
 }
 
 #[test]
-fn only_an_empty_group_has_no_consumer_for_a_key() -> TestResult {
-    let empty = GroupDescription::without_members("billing", GroupState::Empty);
-    let find = find_with_group("user-3,5,2\n", &empty)?;
-    assert_eq!(find.status(), Status::Passed);
-    assert!(report_text(&find).contains("no consumer"));
+fn a_commit_beyond_the_end_is_past_no_record() -> TestResult {
+    let group = stable_group("range", &["aaabbb"]);
+    for (offset, expected) in [(20, Some(true)), (21, None)] {
+        let find = find_with_commit("user-3,5,2\n", &group, offset)?;
+        let partitions = find.group.iter().flat_map(|group| &group.partitions);
+        assert_eq!(partitions.map(|it| it.is_past_key).collect::<Vec<_>>(), [expected]);
+        let text = report_text(&find);
+        assert_eq!(text.contains("before they have processed it"), expected.is_some(), "{text}");
+        assert_eq!(text.contains("beyond the end"), expected.is_none(), "{text}");
+    }
+    Ok(())
+}
 
+#[test]
+fn find_shows_the_ids_that_identify_a_member() -> TestResult {
+    let mut group = stable_group("range", &["aaabbb"]);
+    let text = report_text(&find_with_group("user-3,5,2\n", &group)?);
+    assert!(!text.contains("member-b") && !text.contains("static"), "{text}");
+
+    for (member, _) in &mut group.members {
+        member.instance_id = Some(member.client_id.replace("client", "pod"));
+        (member.client_id, member.host) = ("rdkafka".into(), "/host".into());
+    }
+    let find = find_with_group("user-3,5,2\n", &group)?;
+    for text in [report_text(&find), find.notes().concat()] {
+        assert!(["member-b", "pod-b", "stays listed"].iter().all(|it| text.contains(it)), "{text}");
+    }
+    Ok(())
+}
+
+#[test]
+fn a_rebalancing_group_still_shows_its_members() -> TestResult {
+    for (assignment, shown) in
+        [("aaabbb", "/host-b  client-b"), ("", "client-a at /host-a, client-b")]
+    {
+        let stable = stable_group("range", &[assignment]);
+        let group = GroupDescription { state: GroupState::Rebalancing, ..stable };
+        let find = find_with_group("user-3,5,2\n", &group)?;
+        assert_eq!(find.status(), Status::Unknown);
+        assert!(report_text(&find).contains(shown), "{}", report_text(&find));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_pass_says_what_keeps_it_so() -> TestResult {
+    for is_assigned_by_broker in [false, true] {
+        let group =
+            GroupDescription { is_assigned_by_broker, ..stable_group("range", &["aab"; 2]) };
+        let text = report_text(&compare_copartitioned(&group)?);
+        assert!(text.contains("while every member subscribes to both"), "{text}");
+        assert_eq!(text.contains("and asks for range"), is_assigned_by_broker);
+    }
+    Ok(())
+}
+
+#[test]
+fn find_does_not_pass_unless_it_names_a_reader() -> TestResult {
     let mut groups = vec![
         (stable_group("range", &["", "aaabbb"]), "does not read orders"),
         (stable_group("range", &["aab---"]), "has partition 5 of orders"),
     ];
     for (state, reason) in UNSTABLE_STATES {
-        groups.push((GroupDescription { state, ..stable_group("range", &["aaabbb"]) }, reason));
+        groups.push((GroupDescription::without_members("billing", state), reason));
     }
     for (group, reason) in groups {
         let find = find_with_group("user-3,5,2\n", &group)?;

@@ -9,10 +9,10 @@ use copartition::{PartitionCount, Placement, resolve};
 use copartition_analysis::records::{Batch, LabelSource, RecordSource, SourceInfo};
 use copartition_analysis::{
     Analysis, CheckConfigOptions, ChooseKeyOptions, CoordinatorInfo, Error, ExplainOptions,
-    FindOptions, GroupOptions, Identified, KeyDisplay, KeyOptions, KeysForOptions, MoveCounter,
-    ObservedTopic, PartitionCountPeriod, Partitioning, RecordCounter, SimulatedAssigner,
-    SpreadCounter, TopicToCompare, TopicWatcher, VerifyOptions, WhereOptions, compare,
-    find_matching_settings, find_split_keys, list_clients, make_probe_keys,
+    FindOptions, GroupOptions, GroupProgress, Identified, KeyDisplay, KeyOptions, KeysForOptions,
+    MoveCounter, ObservedTopic, PartitionCountPeriod, Partitioning, RecordCounter,
+    SimulatedAssigner, SpreadCounter, TopicToCompare, TopicWatcher, VerifyOptions, WhereOptions,
+    compare, find_matching_settings, find_split_keys, list_clients, make_probe_keys,
 };
 use copartition_analysis::{
     ReadExtent, SCHEMA_VERSION, SampledSource, ScanOptions, SchemaKey, SchemaLanguage, ShownKey,
@@ -168,7 +168,10 @@ fn single_key_documents(inputs: &Inputs, key_display: &KeyDisplay) -> TestResult
     let find = |key| -> TestResult<Value> {
         let mut find = find_options.clone().start(key, PARTITION_COUNT)?;
         find.read_source(open_csv(&inputs.librdkafka)?.as_mut(), |_| Ok::<_, Error>(()))?;
-        find.add_group(&stable_group("range", &["aaaaaabbbbbb"]), &[Some(1); 12]);
+        find.add_group(
+            &stable_group("range", &["aaaaaabbbbbb"]),
+            &[GroupProgress { committed_offset: Some(1), end_offset: 2 }; 12],
+        );
         Ok(to_value(find)?)
     };
 

@@ -23,7 +23,7 @@ use crate::stderr::print_note;
 ///
 /// With --group, it also exits with 1 if equal partitions go to different members. It exits with 3
 /// if the next rebalance can separate them, if Kafka Streams has separated them, or if the group is
-/// empty, unknown or rebalancing, or does not read both topics.
+/// empty, unknown or rebalancing, or does not read all partitions of both topics.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 #[command(mut_arg("details", |arg| arg.help(REPAIR_DETAILS_HELP)))]

@@ -21,6 +21,9 @@ pub struct GroupDescription {
     pub assignor: String,
     /// Whether the broker runs the assignor (`group.protocol=consumer`), instead of a member.
     pub is_assigned_by_broker: bool,
+    /// Whether the group is unknown because the cluster's list of groups lacks it. That list omits
+    /// the groups that the user may not describe.
+    pub is_unlisted: bool,
     /// Each member, with its pairs of a topic and a partition.
     pub members: Vec<(GroupMember, Vec<(String, u32)>)>,
 }
@@ -36,8 +39,8 @@ pub enum GroupState {
     Empty,
     /// Partitions are moving between the members.
     Rebalancing,
-    /// The group does not exist, or has a type that librdkafka cannot tell from that, such as
-    /// `group.protocol=streams`.
+    /// The group was not found. It may be a share group or use `group.protocol=streams`, which
+    /// librdkafka cannot describe.
     Unknown,
     /// The group exists, but not as a consumer group in a known state. Kafka Connect's workers form
     /// such a group.
@@ -54,6 +57,9 @@ pub struct GroupMember {
     pub client_id: String,
     /// The address from which the consumer connected, as the broker reports it.
     pub host: String,
+    /// The `group.instance.id` of a static member, which stays listed for a while after it stops.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub instance_id: Option<String>,
 }
 
 impl GroupDescription {
@@ -64,29 +70,28 @@ impl GroupDescription {
             state,
             assignor: String::new(),
             is_assigned_by_broker: false,
+            is_unlisted: false,
             members: Vec::new(),
         }
     }
 
-    /// Returns the member of each partition of `topic` that has one.
-    ///
-    /// # Errors
-    ///
-    /// Returns the reason as a sentence, unless the group is stable and reads the topic.
-    pub(super) fn find_members(&self, topic: &str) -> Result<BTreeMap<u32, &GroupMember>, String> {
-        if let Some(reason) = self.describe_unstable_state() {
-            return Err(reason);
-        }
-
+    /// Returns the member that the broker lists for each partition of `topic` that has one.
+    pub(super) fn find_members(&self, topic: &str) -> BTreeMap<u32, &GroupMember> {
         let mut members = BTreeMap::new();
         for (member, partitions) in &self.members {
             let in_topic = partitions.iter().filter(|(name, _)| name == topic);
             members.extend(in_topic.map(|(_, partition)| (*partition, member)));
         }
-        if members.is_empty() {
-            return Err(format!("the group {} does not read {topic}", self.name));
-        }
-        Ok(members)
+        members
+    }
+
+    /// Returns whether another member has the same client id and host as `member`. Consumers that
+    /// keep their client's default id differ only in their member ids.
+    pub(super) fn has_lookalike(&self, member: &GroupMember) -> bool {
+        self.members.iter().any(|(other, _)| {
+            other.member_id != member.member_id
+                && (&other.client_id, &other.host) == (&member.client_id, &member.host)
+        })
     }
 
     /// Returns the assignor's name if the group is stable. At other times it may be outdated.
@@ -94,36 +99,57 @@ impl GroupDescription {
         (self.state == GroupState::Stable).then(|| self.assignor.clone())
     }
 
-    /// Explains why a partition has no member, although the group is stable and reads its topic. A
-    /// cooperative rebalance has two rounds, and the group is stable between them.
-    pub(super) fn describe_unassigned(&self, topic: &str, partition: u32) -> String {
-        format!(
-            "no member of the group {} has partition {partition} of {topic} now. Try again. If \
-             that lasts, restart the consumers, which may have missed added partitions",
-            self.name
-        )
+    /// Says that `partitions`, of which there is at least one, have no member.
+    pub(super) fn describe_unassigned(&self, topic: &str, partitions: &[u32]) -> String {
+        let subject = match partitions {
+            [only] => format!("partition {only}"),
+            _ => format!("{} partitions", partitions.len()),
+        };
+        format!("no member of the group {} has {subject} of {topic} now", self.name)
     }
 
-    fn describe_unstable_state(&self) -> Option<String> {
+    /// Returns why the readers of `topic` are not known, unless the group is stable and reads it.
+    pub(super) fn describe_doubt(&self, topic: &str) -> Option<String> {
         let name = &self.name;
-        match self.state {
-            GroupState::Stable => None,
-            GroupState::Empty => Some(format!("the group {name} is empty, so it has no consumer")),
-            GroupState::Rebalancing => Some(format!("the group {name} is rebalancing. Try again")),
-            GroupState::Unknown => Some(format!(
-                "the group {name} does not exist, or it uses group.protocol=streams, which \
-                 librdkafka cannot describe. Check its name. In Kafka Streams, \
-                 queryMetadataForKey returns the instance that has a key"
-            )),
-            GroupState::NotDescribed => Some(format!(
+        Some(match self.state {
+            GroupState::Stable if !self.find_members(topic).is_empty() => return None,
+            GroupState::Stable => format!("the group {name} does not read {topic}"),
+            GroupState::Empty => format!(
+                "the group {name} has no members. A consumer that uses assign() is not a member"
+            ),
+            GroupState::Rebalancing => {
+                format!("the group {name} is rebalancing, so its partitions can still move")
+            }
+            GroupState::Unknown => {
+                let access =
+                    if self.is_unlisted { ", and that you have Describe on it" } else { "" };
+                format!(
+                    "the group {name} was not found. Check its name{access}. librdkafka cannot \
+                     describe a share group, or one with group.protocol=streams. In Kafka Streams, \
+                     queryMetadataForKey returns the instance that has a key"
+                )
+            }
+            GroupState::NotDescribed => format!(
                 "the group {name} cannot be described as a consumer group. It may belong to \
                  another kind of client, such as the workers of Kafka Connect"
-            )),
-        }
+            ),
+        })
     }
 }
 
+/// What to do about partitions that a stable group has not assigned. That can be temporary, because
+/// a cooperative rebalance has two rounds, and the group is stable between them.
+pub(super) const UNASSIGNED_FIX: &str =
+    "if that lasts, restart the consumers, which may have missed added partitions";
+
 impl GroupMember {
+    /// Names the member and its host. With `needs_member_id`, its client id does not identify it.
+    pub(super) fn describe(&self, needs_member_id: bool) -> String {
+        let id = if needs_member_id { &self.member_id } else { &self.client_id };
+        let instance = self.instance_id.as_ref().map(|id| format!(" (instance id {id})"));
+        format!("{id}{} at {}", instance.unwrap_or_default(), self.host)
+    }
+
     /// Returns the member as a result may show it. Its ids often contain the name of its host.
     pub(super) fn to_shown(&self, key_display: &KeyDisplay) -> Self {
         if !key_display.redact {
@@ -131,6 +157,7 @@ impl GroupMember {
         }
         let [member_id, client_id, host] = [&self.member_id, &self.client_id, &self.host]
             .map(|text| redacted_digest(text.as_bytes()));
-        Self { member_id, client_id, host }
+        let instance_id = self.instance_id.as_ref().map(|id| redacted_digest(id.as_bytes()));
+        Self { member_id, client_id, host, instance_id }
     }
 }

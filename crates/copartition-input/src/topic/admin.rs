@@ -104,14 +104,19 @@ impl Consumer {
         }
     }
 
-    /// Returns whether `__consumer_offsets` certainly does not exist, so that no group does. A
-    /// request about a group would then make the broker create that topic.
+    /// Returns whether a request about `group` is harmless. It would make the broker create
+    /// `__consumer_offsets`. Some clusters hide that topic or have none, so without it the list of
+    /// groups decides, which creates nothing.
     ///
     /// Any other error of the topic is ignored: most users may not describe it, and do not need to.
-    pub(super) fn lacks_offsets_topic(&self, deadline: Instant) -> Result<bool, String> {
+    pub(super) fn may_ask_for_group(&self, group: &str, deadline: Instant) -> Result<bool, String> {
         let offsets_topic = Self::new(&self.client, CONSUMER_OFFSETS_TOPIC)?;
-        let count = offsets_topic.fetch_partition_count(deadline);
-        Ok(matches!(count, Ok(Err(error)) if error == UNKNOWN_TOPIC_MESSAGE))
+        match offsets_topic.fetch_partition_count(deadline) {
+            Ok(Err(error)) if error == UNKNOWN_TOPIC_MESSAGE => {
+                self.is_group_listed(group, deadline)
+            }
+            _ => Ok(true),
+        }
     }
 
     /// Returns the offset that a consumer group has committed for each partition, or `None` for a
@@ -138,7 +143,7 @@ impl Consumer {
         deadline: Instant,
     ) -> Result<Vec<Option<i64>>, String> {
         let mut offsets = vec![None; usize::try_from(partition_count).unwrap_or(0)];
-        if self.lacks_offsets_topic(deadline)? {
+        if !self.may_ask_for_group(group, deadline)? {
             return Ok(offsets);
         }
 

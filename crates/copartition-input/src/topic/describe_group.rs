@@ -1,5 +1,5 @@
 //! Sends the admin request `DescribeConsumerGroups`, which returns a group's coordinator, its
-//! members and their partitions. The request joins no group and changes nothing.
+//! members and their partitions, and `ListConsumerGroups`. Neither joins or changes a group.
 
 use std::ffi::{CString, c_int};
 use std::thread::sleep;
@@ -58,8 +58,9 @@ impl Consumer {
         group: &str,
         deadline: Instant,
     ) -> Result<GroupDescription, String> {
-        if self.lacks_offsets_topic(deadline)? {
-            return Ok(GroupDescription::without_members(group, GroupState::Unknown));
+        if !self.may_ask_for_group(group, deadline)? {
+            let unknown = GroupDescription::without_members(group, GroupState::Unknown);
+            return Ok(GroupDescription { is_unlisted: true, ..unknown });
         }
 
         loop {
@@ -72,10 +73,50 @@ impl Consumer {
             if error == RD_KAFKA_RESP_ERR_GROUP_AUTHORIZATION_FAILED {
                 return Err("access is denied: --group needs Describe on the group".into());
             }
+            if error == RD_KAFKA_RESP_ERR_TOPIC_AUTHORIZATION_FAILED {
+                return Err("access is denied: with group.protocol=consumer, --group needs \
+                            Describe on every topic of the group"
+                    .into());
+            }
             if !RETRIABLE_ERRORS.contains(&error) || time_until(deadline) < 2 * RETRY_DELAY {
                 return Err(error_message(error as c_int));
             }
             sleep(RETRY_DELAY);
+        }
+    }
+
+    /// Returns whether a broker lists `group`. Fails if none does, and a broker did not answer.
+    pub(super) fn is_group_listed(&self, group: &str, deadline: Instant) -> Result<bool, String> {
+        let operation = librdkafka::rd_kafka_admin_op_t::RD_KAFKA_ADMIN_OP_LISTCONSUMERGROUPS;
+        let response =
+            self.client.send_admin_request(operation, time_until(deadline), |options, queue| {
+                // SAFETY: all pointers must be live during the call. `self` keeps the client alive,
+                // and `send_admin_request` owns `options` and `queue`.
+                unsafe {
+                    librdkafka::rd_kafka_ListConsumerGroups(self.client.as_ptr(), options, queue);
+                }
+            })?;
+
+        // SAFETY: each pointer must be live and not null. All point into the event that `response`
+        // owns, the result is checked, and indices are below librdkafka's counts.
+        unsafe {
+            let result = librdkafka::rd_kafka_event_ListConsumerGroups_result(response.0.as_ptr());
+            if result.is_null() {
+                return Err("unexpected response to a ListConsumerGroups request".into());
+            }
+            let mut count = 0;
+            let listings = librdkafka::rd_kafka_ListConsumerGroups_result_valid(result, &mut count);
+            let name =
+                |index| librdkafka::rd_kafka_ConsumerGroupListing_group_id(*listings.add(index));
+            if (0..count).any(|index| string_from_ptr(name(index)) == group) {
+                return Ok(true);
+            }
+
+            let errors = librdkafka::rd_kafka_ListConsumerGroups_result_errors(result, &mut count);
+            match count {
+                0 => Ok(false),
+                _ => Err(string_from_ptr(librdkafka::rd_kafka_error_string(*errors))),
+            }
         }
     }
 
@@ -168,6 +209,7 @@ unsafe fn read_group(
             state,
             assignor: string_from_ptr(assignor),
             is_assigned_by_broker,
+            is_unlisted: false,
             members: members.collect(),
         })
     }
@@ -195,7 +237,9 @@ unsafe fn read_member(
             }
         }
 
+        let instance_id = librdkafka::rd_kafka_MemberDescription_group_instance_id(member);
         let member = GroupMember {
+            instance_id: (!instance_id.is_null()).then(|| string_from_ptr(instance_id)),
             member_id: string_from_ptr(librdkafka::rd_kafka_MemberDescription_consumer_id(member)),
             client_id: string_from_ptr(librdkafka::rd_kafka_MemberDescription_client_id(member)),
             host: string_from_ptr(librdkafka::rd_kafka_MemberDescription_host(member)),

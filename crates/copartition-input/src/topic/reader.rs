@@ -13,7 +13,7 @@ use copartition_analysis::records::{
     Batch, DeadLetter, FirstValues, HiddenOffsets, LabelInterner, LabelSource, RecordFilter,
     RecordMetadata, RecordSource, SourceInfo,
 };
-use copartition_analysis::{Error, GroupDescription, TopicSettings};
+use copartition_analysis::{Error, GroupDescription, GroupProgress, TopicSettings};
 use copartition_login::Properties;
 
 use super::client::Client;
@@ -220,15 +220,21 @@ impl TopicReader {
         description.map_err(|error| self.to_group_error(group, &error))
     }
 
-    /// Returns a consumer group's committed offset for each partition of the topic, if it has one.
+    /// Returns a consumer group's committed offset and the end offset, for each partition.
     ///
     /// # Errors
     ///
     /// Fails in the same cases as [`describe_group`](Self::describe_group).
-    pub fn fetch_group_offsets(&self, group: &str) -> Result<Vec<Option<i64>>, Error> {
+    pub fn fetch_group_progress(&self, group: &str) -> Result<Vec<GroupProgress>, Error> {
         let count = self.partition_count.get().cast_signed();
-        let offsets = self.consumer.list_group_offsets(group, count, Instant::now() + self.timeout);
-        offsets.map_err(|error| self.to_group_error(group, &error))
+        let deadline = || Instant::now() + self.timeout;
+        let commits = self.consumer.list_group_offsets(group, count, deadline());
+        let commits = commits.map_err(|error| self.to_group_error(group, &error))?;
+        let ends = self.consumer.fetch_high_watermarks(count, deadline());
+        let ends = ends.map_err(|error| Error::in_source(&self.name, error))?;
+        let to_progress =
+            |(committed_offset, end_offset)| GroupProgress { committed_offset, end_offset };
+        Ok(commits.into_iter().zip(ends).map(to_progress).collect())
     }
 
     fn to_group_error(&self, group: &str, error: &str) -> Error {

@@ -6,13 +6,16 @@ because they have an odd number of partitions.
 
 import json
 import re
+import subprocess
 import uuid
 from contextlib import ExitStack, closing, contextmanager
+from pathlib import Path
 
 import pytest
 import staged
-from confluent_kafka import Consumer, ConsumerGroupState, TopicPartition
-from confluent_kafka.admin import AdminClient
+from confluent_kafka import Consumer, ConsumerGroupState, Producer, TopicPartition
+from confluent_kafka.admin import AdminClient, NewPartitions
+from topic import Topic
 from waiting import wait_until
 
 N = 3
@@ -171,10 +174,11 @@ def test_find_says_whether_the_committed_offset_is_past_the_key(groups, records)
     group = groups["range"]
     topic, record = group.topics[0], records["user-3"]
     owner = group.consumers[group.owners(topic)[record.partition]]
+    end = sum(it.partition == record.partition for it in records.values())
     for offset, answer in ((record.offset, "no"), (record.offset + 1, "yes")):
         position = TopicPartition(topic.name, record.partition, offset)
         owner.commit(offsets=[position], asynchronous=False)
-        row = rf"^ +{record.partition} +{offset}  {answer} +/127\.0\.0\.1 "
+        row = rf"^ +{record.partition} +{offset} +{end}  {answer} +/127\.0\.0\.1 "
         assert re.search(row, group.find("user-3").stdout, re.MULTILINE)
     assert "which is past the key's last record" in group.find("user-3", "--format", "csv").stderr
     assert owner.committed([position])[0].offset == record.offset + 1
@@ -226,7 +230,7 @@ def test_separated_partitions_fail_until_the_fix_is_followed(groups, assignor):
         for entry in members["different_partitions"]
     ]
 
-    [(setting, value)] = re.findall(r"([\w.]+)=(\w+)", members["fix"])
+    [(setting, value)] = re.findall(r"([\w.]+)=(range)", members["fix"])
     with running(group.topics, group.settings, ["old"]) as fixed:
         if members["fix"].startswith("stop all members"):
             fixed.leave("old")
@@ -268,10 +272,11 @@ def test_one_member_a_rebalance_and_an_empty_group_do_not_pass(topics, assignor)
         assert "is rebalancing" in group.compare_members(exits=3)["sentence"]
         found = group.find_group("user-3", exits=3)
         assert (found["state"], found["is_known"]) == ("rebalancing", False)
+        assert NAMES[0] in json.dumps(found)
 
     wait_until(lambda: group.describe().state == ConsumerGroupState.EMPTY)
-    assert "is empty" in group.compare_members(exits=3)["sentence"]
-    assert "has no consumer" in unwrapped(group.find("user-3").stdout)
+    assert "has no members" in group.compare_members(exits=3)["sentence"]
+    assert "uses assign()" in unwrapped(group.find("user-3", exits=3).stdout)
 
 
 def test_a_group_that_does_not_read_the_topic_does_not_pass(groups, new_topic):
@@ -287,7 +292,73 @@ def test_an_unknown_group_does_not_pass_and_is_not_created(topics):
     group = Group(topics, {})
     for done in (group.find("user-3", exits=3), group.compare(exits=3)):
         report = unwrapped(done.stdout)
-        assert "does not exist, or it uses group.protocol=streams" in report
+        assert "was not found" in report and "Describe" not in report
         assert "queryMetadataForKey" in report and "no consumer" not in report
     listed = group.admin.list_consumer_groups().result().valid
     assert listed and group.name not in {entry.group_id for entry in listed}
+
+
+def test_a_grown_topic_has_unread_partitions_until_the_consumers_restart(new_topic):
+    topics = new_topic(N), new_topic(N - 1)
+    with closing(Group(topics, SETTINGS["range"])) as group:
+        for name in NAMES:
+            group.join(name)
+        wait_until(lambda: group.is_settled() or len(set(group.owners(topics[1]).values())) == 2)
+        wait_until(lambda: group.describe().state == ConsumerGroupState.STABLE)
+
+        name = topics[1].name
+        group.admin.create_partitions([NewPartitions(name, N)])[name].result()
+        grown = Topic(group.servers, name, N)
+        grown.wait_until_led()
+        for topic in (topics[0], grown):
+            topic.send(KEYS)
+        members = group.compare_members(exits=3)
+        assert f"has partition {N - 1} of {name}" in members["sentence"]
+        assert "restart the consumers" in members["fix"]
+
+        group.close()
+        for name in NAMES:
+            group.join(name)
+        group.settle()
+        group.compare_members()
+
+
+def test_an_open_transaction_leaves_open_whether_the_group_is_past_the_key(new_topic):
+    topic = new_topic(N)
+    topic.send([b"user-3"])
+    [record] = topic.read()
+    with running([topic], SETTINGS["range"] | {"group.instance.id": "pod-7"}, NAMES[:1]) as group:
+        position = TopicPartition(topic.name, record.partition, 1)
+        group.consumers[NAMES[0]].commit(offsets=[position], asynchronous=False)
+        [consumer] = group.find_group("user-3")["partitions"]
+        assert (consumer["is_past_key"], consumer["end_offset"]) == (True, 1)
+        assert consumer["member"]["instance_id"] == "pod-7"
+
+        producer = Producer({"bootstrap.servers": group.servers, "transactional.id": group.name})
+        producer.init_transactions()
+        producer.begin_transaction()
+        producer.produce(topic.name, key=b"user-3", value=b"", partition=record.partition)
+        producer.flush()
+        [consumer] = group.find_group("user-3", exits=3)["partitions"]
+        producer.abort_transaction()
+        assert (consumer["is_past_key"], consumer["end_offset"]) == (None, 2)
+
+
+def test_a_cluster_without_the_topic_of_offsets_is_asked_for_its_groups():
+    folder = Path(__file__).parents[3] / "oracle/go/broker"
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
+    with subprocess.Popen(["go", "run", "./serve", str(N)], cwd=folder, **pipes) as kfake:
+        topic = Topic(*kfake.stdout.readline().split(), N)
+        producer = Producer({"bootstrap.servers": topic.bootstrap_servers})
+        producer.produce(topic.name, key=b"user-3", value=b"", partition=2)
+        producer.flush()
+
+        with running([topic], SETTINGS["range"], NAMES[:1]) as group:
+            assert "__consumer_offsets" not in group.admin.list_topics().topics
+            position = TopicPartition(topic.name, 2, 1)
+            group.consumers[NAMES[0]].commit(offsets=[position], asynchronous=False)
+            [consumer] = group.find_group("user-3")["partitions"]
+            assert (consumer["member"]["client_id"], consumer["is_past_key"]) == (NAMES[0], True)
+
+        report = unwrapped(Group([topic], {}).find("user-3", exits=3).stdout)
+        assert "was not found" in report and "Describe on it" in report

@@ -11,9 +11,12 @@ use serde::Serialize;
 use super::{Compared, ComparedTopic};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::key::KeyDisplay;
-use crate::questions::consumer_group::{GroupDescription, GroupMember, GroupState};
+use crate::questions::consumer_group::{GroupDescription, GroupMember, GroupState, UNASSIGNED_FIX};
 use crate::report::{InputContext, Report, Severity};
 use crate::status::Status;
+
+/// The page with each client's way to get the assignor `range`.
+const MANUAL_PAGE: &str = "docs/tasks/check-before-a-join.md";
 
 /// The result of `compare --group`: whether topics are co-partitioned, and whether one member of a
 /// consumer group reads equal partitions of all of them. `passed` covers both conditions.
@@ -49,7 +52,7 @@ pub struct MemberComparison {
     pub one: String,
     /// The other topic's name.
     pub other: String,
-    /// True if they do and the assignor keeps it so, and false if they do not. Null if that cannot
+    /// True if they do now and the assignor can keep it so, and false if they do not. Null if that cannot
     /// be told.
     pub passed: Option<bool>,
     /// The verdict and its reason.
@@ -81,6 +84,8 @@ enum Assignor {
     /// Kafka Streams keeps the partitions together if one sub-topology reads both topics. That is so
     /// for a direct join, but not after a repartition, or for a foreign-key join.
     Streams,
+    /// Faust keeps topics with equal partition counts together, by rules of its own.
+    Faust,
     /// It balances the partitions of all topics at once, so they are together only by chance.
     Other,
 }
@@ -90,6 +95,7 @@ impl Assignor {
         match name {
             "range" => Self::Range,
             "stream" => Self::Streams,
+            "faust" => Self::Faust,
             _ => Self::Other,
         }
     }
@@ -198,10 +204,7 @@ impl MemberComparison {
         // Consumers that keep their client's default id differ only in their member ids.
         let are_alike =
             one_member.client_id == other_member.client_id && one_member.host == other_member.host;
-        let [one, other] = [one_member, other_member].map(|member| {
-            let id = if are_alike { &member.member_id } else { &member.client_id };
-            format!("{id} at {}", member.host)
-        });
+        let [one, other] = [one_member, other_member].map(|member| member.describe(are_alike));
         Some(format!(
             "partition {partition} of {} goes to {one}, but that of {} to {other}",
             self.one, self.other
@@ -227,27 +230,29 @@ fn compare_members(
         different_partitions: Vec::new(),
     };
 
-    let members = match topics.map(|(_, name)| group.find_members(name)) {
-        [Ok(one), Ok(other)] => [one, other],
-        [Err(reason), _] | [_, Err(reason)] => return undecided(&reason),
-    };
-    let [one_members, other_members] = &members;
-    let [(one_topic, _), (other_topic, _)] = topics;
-    let count = count_partitions(one_topic, one_members);
-    if count != count_partitions(other_topic, other_members) {
-        return undecided("no assignor can keep them together while the partition counts differ");
+    if let Some(doubt) = topics.iter().find_map(|(_, name)| group.describe_doubt(name)) {
+        return undecided(&doubt);
     }
+    let members = topics.map(|(_, name)| group.find_members(name));
+
+    // The members that have missed added partitions divide the others differently too.
+    let mut counts = Vec::new();
+    for ((topic, name), members) in topics.iter().zip(&members) {
+        let count = count_partitions(topic, members);
+        let unassigned: Vec<u32> = (0..count).filter(|it| !members.contains_key(it)).collect();
+        if !unassigned.is_empty() {
+            let problem = group.describe_unassigned(name, &unassigned);
+            return MemberComparison { fix: Some(UNASSIGNED_FIX.into()), ..undecided(&problem) };
+        }
+        counts.push(count);
+    }
+    counts.dedup();
+    let [count] = counts[..] else {
+        return undecided("no assignor can keep them together while the partition counts differ");
+    };
 
     let different_partitions = find_different_members(&members, key_display);
     let is_together = different_partitions.is_empty();
-    if is_together {
-        for ((_, name), members) in topics.iter().zip(&members) {
-            if let Some(partition) = (0..count).find(|partition| !members.contains_key(partition)) {
-                return undecided(&group.describe_unassigned(name, partition));
-            }
-        }
-    }
-
     let GroupDescription { name, assignor, .. } = group;
     let assignment = if is_together {
         format!("the group {name} gives equal partitions of {one} and {other} to the same member")
@@ -258,14 +263,40 @@ fn compare_members(
             different_partitions.len()
         )
     };
+    let subscribe = format!("subscribe every member to both {one} and {other}");
     let (passed, sentence, fix) = match (Assignor::from_name(assignor), is_together) {
-        (Assignor::Range | Assignor::Streams, true) => {
-            (Some(true), format!("{assignment}, with the assignor {assignor}"), None)
+        (Assignor::Range, true) => {
+            let request = if group.is_assigned_by_broker { ", and asks for range" } else { "" };
+            let sentence = format!(
+                "{assignment} now. The assignor range keeps it so while every member subscribes \
+                 to both{request}"
+            );
+            (Some(true), sentence, None)
+        }
+        (Assignor::Streams, true) => {
+            let sentence = format!(
+                "{assignment} now. Kafka Streams keeps it so if one sub-topology reads both"
+            );
+            (Some(true), sentence, None)
         }
         (Assignor::Range, false) => (
             Some(false),
             format!("{assignment}, although its assignor is range"),
-            Some(format!("subscribe every member to both {one} and {other}")),
+            Some(format!("{subscribe}{}", describe_other_cause(group))),
+        ),
+        (Assignor::Faust, true) => (
+            None,
+            format!("cannot tell whether a join will keep working: {assignment} now"),
+            Some(
+                "keep the assignor faust, which is made for joins. This check cannot confirm it, \
+                 so its status stays 3"
+                    .into(),
+            ),
+        ),
+        (Assignor::Faust, false) => (
+            Some(false),
+            format!("{assignment}, with the assignor faust"),
+            Some(format!("keep that assignor, and {subscribe}. The status is then 3 at best")),
         ),
         (Assignor::Streams, false) => (
             None,
@@ -326,13 +357,36 @@ fn find_different_members(
     different
 }
 
+/// Returns a further sentence with what else can make `range` separate partitions, if anything. The
+/// broker's description does not show the members' subscriptions, so it rules out neither cause.
+fn describe_other_cause(group: &GroupDescription) -> String {
+    if !group.is_assigned_by_broker {
+        return format!(
+            ". If they all do, their client's version may have a range that is not Kafka's, as in \
+             old Sarama, or franz-go with racks: see {MANUAL_PAGE}"
+        );
+    }
+    if group.members.iter().any(|(member, _)| member.instance_id.is_some()) {
+        return format!(
+            ". If they all do, static members may have kept the partitions of an earlier assignor: \
+             see {MANUAL_PAGE}"
+        );
+    }
+    String::new()
+}
+
 /// Says how a group changes to the assignor `range`, which depends on its protocol.
 fn advise_range(group: &GroupDescription) -> String {
     if group.is_assigned_by_broker {
-        return "set group.remote.assignor=range in every member".into();
+        return format!(
+            "set group.remote.assignor=range in every member that has group.protocol=consumer, and \
+             in no other. For static members, see {MANUAL_PAGE}"
+        );
     }
     // The coordinator rejects a member that has no assignor in common with the running ones.
-    "stop all members, and start them with the assignor range: partition.assignment.strategy=range \
-     in librdkafka. For other clients, see docs/tasks/check-before-a-join.md"
-        .into()
+    format!(
+        "stop all members, and start them with an assignor named range: \
+         partition.assignment.strategy=range in librdkafka. For other clients, of which some cannot \
+         pass this check, see {MANUAL_PAGE}"
+    )
 }

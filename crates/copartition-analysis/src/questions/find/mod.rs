@@ -16,7 +16,7 @@ use std::collections::BTreeSet;
 
 use copartition::{CLIENTS, PartitionCount, Partitioner, Placement, Resolved, Usage};
 
-pub use self::group::{KeyConsumer, KeyGroup};
+pub use self::group::{GroupProgress, KeyConsumer, KeyGroup};
 pub use self::result::{Elsewhere, Find, FoundOn, FoundRecord, WriteOrder};
 use crate::answer::SCHEMA_VERSION;
 use crate::defaults;
@@ -71,6 +71,7 @@ impl FindOptions {
             versions: Vec::new(),
             example_key: None,
             group: None,
+            has_newest_records: true,
             version_partitions: BTreeSet::new(),
             occurrences: Vec::new(),
             partition_count,
@@ -204,6 +205,7 @@ impl Find {
                 break;
             }
         }
+        self.has_newest_records &= source.info().coverage().has_newest();
         self.summarize();
         Ok(())
     }

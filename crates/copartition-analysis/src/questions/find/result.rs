@@ -82,6 +82,9 @@ pub struct Find {
     /// With `--group`: who reads the key.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub group: Option<KeyGroup>,
+    /// Whether neither an open transaction nor an interruption has hidden the newest records.
+    #[serde(skip)]
+    pub(super) has_newest_records: bool,
     /// Pairs of an index into `versions` and a partition on which that version has records.
     #[serde(skip)]
     pub(super) version_partitions: BTreeSet<(usize, u32)>,
