@@ -554,6 +554,24 @@ def test_invalid_events_are_errors(events: Any, asked: Any, text: str) -> None:
     assert (why.value.code, str(why.value)) == ("input", text)
 
 
+def test_a_plan_that_cannot_tell_is_false() -> None:
+    keys = [f"van-{number}" for number in range(400)]
+    observed = [copartition.partition(key, 8) for key in keys]
+    unsure = [
+        copartition.plan(8, to=12, keys=keys, observed=observed),
+        copartition.plan(8, to=12, keys=keys, observed=observed, partitioner="sarama"),
+        copartition.plan(8, to=12, keys=[None]),
+    ]
+    assert [(plan.passed, bool(plan)) for plan in unsure] == [(None, False)] * 3
+
+    named = copartition.plan(8, to=12, keys=keys, observed=observed, partitioner="java")
+    for plan in (named, copartition.plan(8, to=12)):
+        assert (plan.passed, bool(plan)) == (True, True)
+        del plan._given["passed"]
+        stored = pickle.loads(pickle.dumps(plan))
+        assert (stored.passed, bool(stored)) == (True, True)
+
+
 def test_a_plan_wants_a_change() -> None:
     with pytest.raises(copartition.Error, match="^to or to_partitioner must be given$"):
         copartition.plan(12)

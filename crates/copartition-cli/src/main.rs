@@ -4,16 +4,28 @@
 mod mimalloc;
 mod out_of_memory;
 
+use std::backtrace::{Backtrace, BacktraceStatus};
 use std::io::{self, IsTerminal, Write};
-use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::panic::{self, AssertUnwindSafe, catch_unwind};
 use std::process::ExitCode;
+use std::sync::OnceLock;
 
 // mimalloc replaces musl's `malloc`, which is slow with threads. That also speeds up librdkafka,
 // which allocates for each record.
 #[cfg(target_env = "musl")]
 use libmimalloc_sys as _;
 
+/// The description of the first panic. It is printed only if nothing handles the panic: the Parquet
+/// crate panics on some damaged files, for which its reader has a proper error.
+static FIRST_PANIC: OnceLock<String> = OnceLock::new();
+
 fn main() -> ExitCode {
+    panic::set_hook(Box::new(|info| {
+        FIRST_PANIC.get_or_init(|| match Backtrace::capture() {
+            trace if trace.status() == BacktraceStatus::Captured => format!("{info}\n{trace}"),
+            _ => info.to_string(),
+        });
+    }));
     out_of_memory::configure_malloc();
     let stdout = io::stdout().lock();
     let has_color = stdout.is_terminal() && !is_color_disabled();
@@ -21,9 +33,11 @@ fn main() -> ExitCode {
 
     let run = || copartition_cli::run(&argv, Box::new(stdout), has_color);
     catch_unwind(AssertUnwindSafe(run)).unwrap_or_else(|_| {
-        // The panic hook has already printed the panic's message.
-        let _ =
-            writeln!(io::stderr(), "copartition: internal error: this is a bug, please report it");
+        let panic = FIRST_PANIC.get().map_or("", String::as_str);
+        let _ = writeln!(
+            io::stderr(),
+            "{panic}\ncopartition: internal error: this is a bug, please report it"
+        );
         ExitCode::from(2)
     })
 }

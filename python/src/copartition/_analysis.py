@@ -188,7 +188,7 @@ def verify(
     since: SupportsIndex | float | str | datetime | None = None,
     history: str | None = None,
     only: Iterable[Key] | None = None,
-    max_mismatch: SupportsIndex | str = 0,
+    max_mismatch: SupportsIndex | str | None = None,
     min_keys: SupportsIndex | None = None,
     top: SupportsIndex = 10,
     key_memory: SupportsIndex | str | None = None,
@@ -204,9 +204,10 @@ def verify(
     `key_format` and `weights` are as for `identify`. `history` has the partition counts that the
     topic had, the oldest first: `'12,24@TIME'`. `only` are the keys to check; default all.
     `max_mismatch` is how many records may be on a wrong partition: a number, or a share like
-    `'0.5%'`. An id that is written in two ways, on different partitions, counts as one such record,
-    and so does a damaged key or a key whose windows are split. `min_keys` is how many keys must be
-    checked; with 0, an input without records passes. The first `top` mismatches are listed; the
+    `'0.5%'`; default 0. An id that is written in two ways, on different partitions, counts as one
+    such record, and so does a damaged key or a key whose windows are split. If you pass it, a topic
+    can pass although it has too many schema ids to compare them. `min_keys` is how many keys must
+    be checked; with 0, an input without records passes. The first `top` mismatches are listed; the
     `line` of each is its index in `keys`. `key_memory` is as for `identify`.
 
     Raises the same as `identify`, and `Error` with the code `unknown_partitioner`.
@@ -279,8 +280,9 @@ def plan(
     them, each key that moves, how much goes from each partition to each, and the fullest
     partition's share of the records before and after the change. With `observed` it also counts
     the records that are not where the current partitioner puts them. The default `partitioner` is
-    the one that wrote these records, or `java` if that is not known. `key_format` and `key_memory`
-    are as for `identify`.
+    the one that wrote these records, or `java` if that is not known. If the records do not show it,
+    `passed` is `None`: pass `partitioner`, for which `other_partitioners` may have candidates.
+    `key_format` and `key_memory` are as for `identify`.
 
     >>> copartition.plan(6, to=8).expected_share
     0.75

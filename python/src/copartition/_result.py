@@ -74,8 +74,8 @@ class Answer(Result):
     def __bool__(self) -> bool:
         """Whether a check passed, so that `assert copartition.verify(...)` means what it says.
 
-        The results of `verify`, `compare`, `split_keys`, `identify` and `check_config` are true only
-        if their `passed` is `True`: "cannot tell" is false. All other results are true.
+        The results of `verify`, `compare`, `split_keys`, `identify`, `plan` and `check_config` are
+        true only if their `passed` is `True`: "cannot tell" is false. All others are true.
 
         >>> bool(copartition.verify(['user-1', 'user-3'], [2, 0], 6))
         False

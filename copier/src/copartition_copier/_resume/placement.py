@@ -2,7 +2,7 @@
 
 If the new topic has keys on other partitions than the partitioner gives them, the copy would split
 those keys, so the copier refuses. A first run without -P also refuses if Java does not explain
-the old topic.
+the old topic, and one with -P if it would scatter the keys that share a part, such as a tenant.
 
 A stamp is stored with the copy's progress, and has the partitioner and the partition counts of a
 run. A key is split if it has records on several partitions.
@@ -32,6 +32,9 @@ _MIN_SAMPLE_KEYS = 100
 # Limits the memory of a sample. Each key counts with its length plus `_BYTES_PER_SAMPLED_KEY`.
 _MAX_SAMPLE_BYTES = 16 << 20
 _BYTES_PER_SAMPLED_KEY = 300
+
+# A build without the topic analysis lacks `place_records`, and cannot run `identify`.
+_HAS_ANALYSIS = hasattr(_native, "place_records")
 
 _cached_partitioner = cache(Partitioner)
 
@@ -74,31 +77,59 @@ def require_same_placement(
 
 def require_java_placement(cluster: Cluster, old: Topic) -> None:
     """Raises if Java's partitioner, the default, does not explain the old topic's partitions."""
-    # A busy new producer can hide the topic's usual partitioner in the newest records, so the
-    # oldest records are sampled too.
-    oldest_ends = list(
-        map(min, old.ends, [start + _SAMPLE_RECORDS for start in old.starts], strict=False)
-    )
-    oldest = replace(old, ends=oldest_ends)
-    records = _sample_newest_keys(cluster, old)
-    if oldest != old:
-        records += _sample_newest_keys(cluster, oldest)
-    sample = [record for record in records if record[KEY]]
+    sample = _sample_both_ends(cluster, old)
     misplaced = _find_misplaced_keys(sample, "java", old)
     if not misplaced:
         return
 
+    java_options = "-P java"
     hint = "copartition identify names the partitioner to give to -P"
-    # A build without the topic analysis lacks `place_records`, and cannot run `identify`.
-    if hasattr(_native, "place_records"):
-        identified = _identify_partitioner(sample, old)
-        if identified not in ("java", None):
-            hint = f"To keep its own partitioner, use -P {quote(str(identified))}"
+    identified = _identify_partitioner(sample, old) if _HAS_ANALYSIS else None
+    if identified and identified != "java":
+        hint = f"To keep its own partitioner, use -P {quote(identified)}"
+        if _selects_key_part(identified):
+            java_options += " --allow whole-key"
     key_count = len({record[KEY] for record in sample})
     raise CopyError(
         f"{len(misplaced):,} of {key_count:,} sampled keys of {old.name} do not match java, so the "
-        f"first run needs -P. To move them to where Java puts them, use -P java. {hint}"
+        f"first run needs -P. To move them to where Java puts them, use {java_options}. {hint}"
     )
+
+
+def require_same_key_part(cluster: Cluster, old: Topic, name: str, options: Options) -> None:
+    """Raises if the partitioner `name` hashes whole keys, and that of the old topic only a part."""
+    partitioner = _cached_partitioner(name, old.partitions)
+    hashes_whole_key = not (_selects_key_part(name) or hashes_part_of_key(partitioner))
+    if "whole-key" in options.allow or not hashes_whole_key or not _HAS_ANALYSIS:
+        return
+
+    identified = _identify_partitioner(_sample_both_ends(cluster, old), old)
+    if identified and _selects_key_part(identified):
+        raise CopyError(
+            f"{old.name} is partitioned by a part of its keys, and {name} would scatter the keys "
+            f"that share that part. To keep them together, use -P {quote(identified)}. To hash "
+            "whole keys, add --allow whole-key"
+        )
+
+
+def _selects_key_part(name: str) -> bool:
+    """Returns whether a partitioner's name has the form NAME+PART, as `java+before=:` does."""
+    return "+" in name
+
+
+def _sample_both_ends(cluster: Cluster, topic: Topic) -> list[Record]:
+    """Samples the newest and the oldest non-empty keys.
+
+    A busy new producer can hide the topic's usual partitioner in the newest records.
+    """
+    oldest_ends = list(
+        map(min, topic.ends, [start + _SAMPLE_RECORDS for start in topic.starts], strict=False)
+    )
+    oldest = replace(topic, ends=oldest_ends)
+    records = _sample_newest_keys(cluster, topic)
+    if oldest != topic:
+        records += _sample_newest_keys(cluster, oldest)
+    return [record for record in records if record[KEY]]
 
 
 def _require_fitting_sample(cluster: Cluster, new: Topic, name: str, options: Options) -> None:

@@ -16,7 +16,11 @@ from copartition_copier._kafka import reader
 from copartition_copier._kafka.cluster import Cluster
 from copartition_copier._resume.audit import audit_progress
 from copartition_copier._resume.correction import correct_start
-from copartition_copier._resume.placement import require_java_placement, require_same_placement
+from copartition_copier._resume.placement import (
+    require_java_placement,
+    require_same_key_part,
+    require_same_placement,
+)
 from copartition_copier._resume.start import (
     ClusterState,
     decide_start,
@@ -41,6 +45,9 @@ def resume(cluster: Cluster, old: Topic, new: Topic, options: Options) -> tuple[
         require_same_placement(cluster, old, new, progress.stamp, start.stamp, options)
     elif not options.partitioner and not _has_stored_partitioner(state.progress):
         require_java_placement(cluster, old)
+    elif options.partitioner and not _has_stored_partitioner(state.reverse):
+        # If the opposite direction has a partitioner, this run goes back to the earlier placement.
+        require_same_key_part(cluster, old, str(start.stamp.partitioner), options)
     # An audit reads both topics in full, so it runs only if the stored progress leaves a doubt.
     if reverse is None or not progress.is_exact or start.may_have_lost:
         with closing(ExternalSorter(options.temp_dir)) as marks:

@@ -14,6 +14,7 @@ ALLOW_CHOICES = {
     "retention": "NEW may delete or compact records that OLD keeps",
     "split-order": "a key from two partitions or producers may be out of time order",
     "times": "times may change, and the check ignores them",
+    "whole-key": "hash whole keys, although OLD is partitioned by a part of them",
     "windowed": "place keys by all their bytes, although they look windowed",
 }
 

@@ -45,6 +45,8 @@ pub(crate) struct TopicMigration {
     pub(crate) partition_count: u32,
     /// Present if the new topic has fewer partitions than the old one.
     pub(crate) reduction: Option<PartitionReduction>,
+    /// Whether the old topic's partitioner hashes a part of the key, and `partitioner` all of it.
+    pub(crate) changes_to_whole_key: bool,
     /// Whether the old topic is compacted; `None` if that is not known.
     pub(crate) is_compacted: Option<bool>,
     /// Whether the records show a fault that splits keys, which leaves consumers' state wrong.
@@ -181,7 +183,9 @@ impl TopicMigration {
         } else {
             "Copy the records while the clients keep running.".into()
         };
-        let command = SuggestedCommand::TopicCopier(format!("-P {}", self.partitioner_name()));
+        let allow = if self.changes_to_whole_key { " --allow whole-key" } else { "" };
+        let command =
+            SuggestedCommand::TopicCopier(format!("-P {}{allow}", self.partitioner_name()));
         [
             Instruction::new(format!("{first} {INSTALL_COPIER}")).with_command(command.clone()),
             second.with_command(command),

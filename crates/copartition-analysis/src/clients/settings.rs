@@ -4,8 +4,8 @@
 //! report. A *policy* is what a partitioner does with null or empty keys.
 
 use copartition::{
-    Client, Error, HashedInput, Keyed, MatchingSetting, Partitioner, Snippet, client_rows, drop_in,
-    drop_in_snippets, hook, resolve, resolve_client,
+    Client, Error, HashedInput, Keyed, MatchingSetting, Partitioner, Snippet, Usage, client_rows,
+    drop_in, drop_in_snippets, hook, resolve, resolve_client,
 };
 use serde::Serialize;
 
@@ -375,6 +375,14 @@ impl Settings {
     /// easier than writing code for this client, or the only way.
     fn add_alternative(&self, report: &mut Report) {
         let (name, current) = (self.client_name(), self.current_partitioner_name());
+        if resolve(&current).is_ok_and(|it| it.client.is_some_and(|row| row.usage == Usage::Port)) {
+            return report.add_paragraph(format!(
+                "Replace that code with copartition's partition function, and pass it the \
+                 partitioner {}.",
+                self.target
+            ));
+        }
+
         let target_client = resolve(self.target).ok().and_then(|resolved| resolved.client);
         let other = target_client.map(Client::full_name);
         // The other producers must not be told to stop partitioning by key.

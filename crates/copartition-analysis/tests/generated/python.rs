@@ -13,6 +13,7 @@ const ADDED_FIELDS: &[(&str, &str)] = &[
     ("Identified", "passed"),
     ("Compared", "passed"),
     ("CheckedConfig", "passed"),
+    ("Plan", "passed"),
 ];
 
 /// Python keywords. A field with such a name gets a trailing `_`.

@@ -18,7 +18,8 @@ use super::dump_tools;
 use super::field_mapping::{FieldMapping, RowKind};
 use super::parquet_column::ParquetColumn;
 use super::parquet_inflation::InflationCheck;
-use super::parquet_pages::{CheckedPageReader, PageFile};
+use super::parquet_page_size::PageFile;
+use super::parquet_pages::CheckedPageReader;
 use super::parser::RowSink;
 use super::read_options::{KeyField, ReadOptions, ReadPurpose};
 use super::record_builder::RecordBuilder;
@@ -333,7 +334,8 @@ fn open_column(
 }
 
 /// Fails if the integers in the key's column `field` would be hashed as text, with nothing to show
-/// that the producer does so. Partitions in the input show it, unless the command ignores them.
+/// that the producer does so. Partitions in the input show it, unless the command ignores them or
+/// the topic has only one.
 fn require_key_format(
     field: &str,
     has_partitions: bool,
@@ -341,7 +343,9 @@ fn require_key_format(
 ) -> Result<(), String> {
     let is_checked = match options.purpose {
         ReadPurpose::KeysAndPartitions => true,
-        ReadPurpose::Keys | ReadPurpose::PartitionLoad => has_partitions,
+        ReadPurpose::Keys | ReadPurpose::PartitionLoad => {
+            has_partitions && options.partition_count.is_none_or(|count| count.get() > 1)
+        }
         ReadPurpose::EachKey => false,
     };
     let is_one_column = matches!(options.key_field, None | Some(KeyField::Single(_)));

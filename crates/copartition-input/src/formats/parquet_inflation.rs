@@ -15,7 +15,7 @@ use parquet::errors::{ParquetError, Result};
 use parquet::file::metadata::ColumnChunkMetaData;
 use parquet::file::reader::SerializedPageReader;
 
-use super::parquet_pages::PageFile;
+use super::parquet_page_size::PageFile;
 
 /// The first seven bits of a Brotli stream with a window of up to 1 GiB, which the decoder fills
 /// before it returns anything. The standard format, which Parquet uses, does not allow them.

@@ -230,7 +230,7 @@ def test_asking_for_a_group_does_not_make_the_topic_of_offsets():
         shop = Shop(fresh.bootstrap_servers)
         shop.create("orders")
         live = ("-t", "orders", "-b", fresh.bootstrap_servers, "--group", "my-group")
-        assert "my-group does not exist" in run("find", KEY, *live, exits=3).stdout
+        assert "my-group was not found" in run("find", KEY, *live, exits=3).stdout
         del shop.admin
         for _ in range(2):
             refused = group("my-group", fresh.bootstrap_servers, exits=2)

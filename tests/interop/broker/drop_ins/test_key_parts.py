@@ -96,11 +96,18 @@ def test_a_first_copy_needs_a_partitioner_if_java_is_not_the_topics(topic, new_t
     own = f"-P {shlex.quote(NAME)}"
     for options in ("--dry-run", ""):
         message = copy(topic, new, options, exits=2).stderr
-        assert f"use {own}" in message and "use -P java" in message
+        assert f"use {own}" in message and "use -P java --allow whole-key" in message
+        message = copy(topic, new, f"-P java {options}", exits=2).stderr
+        assert f"use {own}" in message and "add --allow whole-key" in message
     assert not new.read()
 
     copy(topic, new, own)
     copy(topic, new)
+
+    plan = staged.answer("plan", *live(topic), "--to-partitioner", "java")
+    steps = "\n".join(plan["checklists"][0]["steps"])
+    [options] = set(re.findall("copartition.copy .* NEW (-P .*)", steps))
+    copy(topic, on_java, options)
     copy(topic, on_java, "-P java")
     copy(on_java, new_topic(18))
 

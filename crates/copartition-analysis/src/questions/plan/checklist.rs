@@ -4,6 +4,7 @@
 //! and is safe for every topic. Changing the topic in place is simpler, but leaves the old records
 //! on their old partitions, which breaks joins, replays, compaction and Kafka Streams state.
 
+use copartition::Rule;
 use serde::Serialize;
 
 use super::partitioning::Partitioning;
@@ -122,8 +123,11 @@ impl Change {
     /// Returns the migration to a new topic, with which no record stays on its old partition.
     fn to_migration(&self, is_compacted: Option<bool>) -> TopicMigration {
         let (old_count, new_count) = (self.from.partition_count, self.to.partition_count);
+        let hashes_part =
+            |side: Partitioning| side.partitioner().rule().and_then(Rule::key_part).is_some();
         TopicMigration {
             partitioner: self.target(),
+            changes_to_whole_key: hashes_part(self.from) && !hashes_part(self.to),
             partition_count: new_count.get(),
             reduction: PartitionReduction::new(old_count.get(), new_count.get()),
             is_compacted,

@@ -22,8 +22,8 @@ use crate::limits::DEFAULT_KEY_MEMORY;
 use crate::observed::ObservedTopic;
 use crate::questions::doubtful_lines::check_named_rules;
 use crate::records::{
-    Batch, DoubtfulLines, KeyTable, Record, RecordMetadata, RecordSource, checked_add_records,
-    partition_range_error,
+    Batch, Coverage, DoubtfulLines, KeyTable, Record, RecordMetadata, RecordSource,
+    checked_add_records, partition_range_error,
 };
 
 /// The memory limit, in bytes, for the keys from which the current partitioner is inferred.
@@ -69,6 +69,8 @@ pub struct MoveCounter {
     pub(super) has_input: bool,
     /// Whether the topic is compacted, or `None` if the input does not say.
     pub(super) is_compacted: Option<bool>,
+    /// The records that could not be read.
+    pub(super) coverage: Coverage,
     /// Whether an input was limited in a way that can leave out a hot key's records.
     pub(super) may_miss_hot_key: bool,
     /// The number of records so far, including those whose keys are not in the sample.
@@ -137,6 +139,7 @@ impl MoveCounter {
             keys: KeyTable::new(usize::MAX, key_memory),
             has_input: false,
             is_compacted: None,
+            coverage: Coverage::default(),
             may_miss_hot_key: false,
             record_count: 0,
             null_key_record_count: 0,
@@ -186,6 +189,7 @@ impl MoveCounter {
         }
         self.doubtful_lines.read_confirming_flags(source);
         let info = source.info();
+        self.coverage.merge(info.coverage());
         self.may_miss_hot_key |= info.is_key_sample || info.last_offsets.is_some();
         Ok(())
     }

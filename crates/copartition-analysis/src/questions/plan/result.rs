@@ -42,6 +42,9 @@ impl Plan {
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct PlanTotals {
+    /// True if the plan holds, and null if it cannot tell: no known partitioner explains the
+    /// records, several do, there are no keys, or records could not be read. It is never false.
+    pub passed: Option<bool>,
     /// The partition count and the partitioner before the change.
     pub from: PlanSide,
     /// The partition count and the partitioner after the change.

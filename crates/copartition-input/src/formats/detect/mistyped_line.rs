@@ -70,7 +70,9 @@ pub(super) fn find_error(head: &InputHead, options: &ReadOptions) -> Option<Erro
     let range = options.partition_count.map(|count| format!(" (0 to {})", count.get() - 1));
     let requirement =
         format!("line must have a partition{} like the lines above it", range.unwrap_or_default());
-    let error = Error::invalid_value(requirement, excerpt(line))
-        .with_hint("; correct or remove this line, or check the partition count");
+    let error = Error::invalid_value(requirement, excerpt(line)).with_hint(
+        "; if the line is right, check the partition count, or name the partition's field with \
+             --line-format. Otherwise, correct or remove it",
+    );
     Some(Error::at_line(&head.name, number, error))
 }
