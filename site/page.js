@@ -5,7 +5,7 @@
 /** @import { Answer } from './requests.js' */
 import { element, field, find, on, paragraph, value } from './dom.js'
 import { planGrowth } from './growth.js'
-import { readLink, setField, writeLink } from './link.js'
+import { isKeyLeftOut, readLink, setField, writeLink } from './link.js'
 import { copy, renderAnswer } from './reports.js'
 import { ask, askFor, show, takeDownloadFailure } from './requests.js'
 import { diagnoseTopic } from './topic.js'
@@ -36,6 +36,9 @@ async function explainKey() {
   const answer = await askFor('verdict', { explain: query })
   if (!answer) return
   if (answer.error) return showKeyMessage('error', answer.error)
+  if (isKeyLeftOut && query.key_format) {
+    return showKeyMessage('prompt', 'The link does not include its key. Enter a key.')
+  }
   if (isKeyMissing()) return showKeyMessage('prompt', 'Enter a key.')
 
   find('verdict').className = 'verdict'

@@ -10,8 +10,9 @@ const OPTION_FIELDS = new Map([
   ['--partition-field', 'partition-field'],
 ])
 
-/** Matches an option in {@link OPTION_FIELDS}, or a path such as `docs/health.md#large-topics`. */
-const REFERENCE = /(--(?:key|partition)-field|\bdocs\/[\w/-]+\.md(?:#[\w-]+)?)(?: NAME\b)?/
+/** Matches a CLI option, or a path such as `docs/health.md#large-topics`. */
+const REFERENCE =
+  /(--[a-z][a-z-]{0,20}|\bdocs\/[\w/-]+\.md(?:#[\w-]+)?)(?:(?<=--(?:key|partition)-field) NAME\b)?/
 
 /** Renders a report or an error. */
 export function renderAnswer(/** @type {Answer} */ { error, html }) {
@@ -41,9 +42,13 @@ export function linkReferences(/** @type {Element} */ parent) {
   }
 }
 
-/** Renders a link to a page of the docs, or to the field that replaces a CLI option. */
+/**
+ * Renders a link to a page of the docs, or to the field that replaces a CLI option. Any other option
+ * is only kept on one line.
+ */
 function renderReference(/** @type {string} */ reference) {
   const id = OPTION_FIELDS.get(reference)
+  if (!id && reference.startsWith('-')) return element('span', { className: 'whole' }, reference)
   if (!id) {
     // The page stores no input, so it would lose all of it if the link replaced the page.
     const href = reference.replace(/(\/README)?\.md/, '/')

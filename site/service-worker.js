@@ -26,7 +26,10 @@ async function respond(request) {
     if (response.ok) await cache.put(request, response.clone())
     return response
   } catch (error) {
-    const kept = await cache.match(request, { ignoreSearch: true })
+    // A folder and its `index.html` are one page, which may have been opened under either address.
+    const folder = request.url.replace(/\/index\.html(?=$|[?#])/, '/')
+    const options = { ignoreSearch: true }
+    const kept = (await cache.match(request, options)) ?? (await cache.match(folder, options))
     if (kept) return kept
     throw error
   }

@@ -348,15 +348,28 @@ test('the page asks for no count if the file has no key that it can read', async
   }
 })
 
-test('the plan takes a list of keys, but no pairs of which one is incomplete', async () => {
+test('the plan uses the records exactly if the section above accepts them', async () => {
   const page = await open()
-  await paste(page, `${javaPairs()}\nuser-10,`)
-  await fill(page, { 'topic-partitions': 50 })
-  assert.equal(await page.textContent('#plan .source'), 'For any keys')
+  const letter = 'Dear Ann\nThank you\nBob\n'
+  for (const [name, text, isAccepted] of [
+    ['', `${javaPairs()}\nuser-10,`, false],
+    ['', letter, false],
+    ['LETTER', letter, false],
+    ['purchases.ndjson', `${javaPairs()}\n`, true],
+  ]) {
+    await (name ? chooseFile(page, csvFile(name, text)) : paste(page, text))
+    await fill(page, { 'topic-partitions': 50 })
+    assert.equal(await page.locator('#identified .error').count(), isAccepted ? 0 : 1, name)
+    const source = isAccepted ? `For the records in ${name}` : 'For any keys'
+    assert.equal(await page.textContent('#plan .source'), source)
+  }
+})
 
-  await paste(page, javaPairs().replaceAll(/,\d+/g, ''))
-  await fill(page, { 'topic-partitions': 50 })
-  assert.equal(await page.textContent('#plan .source'), 'For the records in the pasted keys')
+test('a mistyped key field is named', async () => {
+  const page = await open()
+  await showExample(page)
+  await fill(page, { 'key-field': 'kye' })
+  assert.match(await page.textContent('#identified .error'), /no record has the key field kye/)
 })
 
 test('a click on the logo keeps the input', async () => {
@@ -626,9 +639,14 @@ test('a link without its key asks for one, and a link with an unknown value name
   const page = await open()
   await page.selectOption('#key-format', 'long')
   await fill(page, { key: 42 })
-  const withoutKey = await open({}, new URL(page.url()).hash)
-  assert.equal(await withoutKey.textContent('#verdict'), 'Enter a key.')
-  assert.equal(await withoutKey.locator('.error, #places li').count(), 0)
+  for (const format of ['long', 'utf8']) {
+    await page.selectOption('#key-format', format)
+    const withoutKey = await open({}, new URL(page.url()).hash)
+    assert.match(await withoutKey.textContent('#verdict'), /does not include its key/)
+    assert.equal(await withoutKey.locator('.error, #places li').count(), 0)
+    await fill(withoutKey, { key: 42 })
+    assert.match(await withoutKey.textContent('#verdict'), /^42: /)
+  }
 
   const unknown = await open({}, '#key-format=json&like=nobody')
   assert.match(await unknown.textContent('#verdict.error'), /"json"/)
@@ -860,6 +878,9 @@ test('the address of a section opens on it, and the copied link still has the fo
 test('the button of a setting in a report copies only that setting', async () => {
   const page = await open(CLIPBOARD)
   await showExample(page)
+  const fix = page.locator('#identified dd').getByRole('button').first()
+  assert.equal(await copyWith(page, fix), "'partitioner': 'murmur2_random'")
+
   await page.$$eval('#identified details', (all) => all.forEach((it) => (it.open = true)))
   const step = page.locator('#identified ol > li', { hasText: 'Make the librdkafka producers' })
   const copied = []
@@ -901,12 +922,13 @@ test('on a phone, no command is broken inside an option', async () => {
   await showExample(page)
   await page.$$eval('details', (all) => all.forEach((details) => (details.open = true)))
   // Each option's text is measured, whichever elements it is in.
-  const options = await page.$$eval('pre', (blocks) => {
+  const options = await page.$$eval('pre, .answer dd', (blocks) => {
     const found = []
     for (const block of blocks) {
+      const pattern = block.matches('pre') ? /(?<!\S)-\S+/g : /--[a-z-]+/g
       const texts = document.createTreeWalker(block, NodeFilter.SHOW_TEXT)
       while (texts.nextNode()) {
-        for (const { 0: option, index } of texts.currentNode.data.matchAll(/(?<!\S)-\S+/g)) {
+        for (const { 0: option, index } of texts.currentNode.data.matchAll(pattern)) {
           const range = new Range()
           range.setStart(texts.currentNode, index)
           range.setEnd(texts.currentNode, index + option.length)
@@ -981,9 +1003,11 @@ test('the page answers without a network after it was opened once', async () => 
   const page = await open()
   await page.evaluate(() => navigator.serviceWorker.ready)
   await page.context().setOffline(true)
-  await page.reload()
-  await answered(page)
-  assert.equal(await page.textContent('#places .partition'), '5')
+  for (const load of [() => page.reload(), () => page.goto(`${address}index.html`)]) {
+    await load()
+    await answered(page)
+    assert.equal(await page.textContent('#places .partition'), '5')
+  }
   await showExample(page)
 })
 

@@ -19,7 +19,9 @@ use copartition_analysis::{
     find_matching_settings,
 };
 #[cfg(feature = "records")]
-use copartition_analysis::{IdentifyOptions, KeyOptions, SplitKeysOptions, list_clients};
+use copartition_analysis::{
+    IdentifyOptions, KeyDisplay, KeyDisplayFormat, KeyOptions, SplitKeysOptions, list_clients,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::count::RawPartitionCount;
@@ -62,7 +64,8 @@ pub enum Question {
         /// The partition count after the change.
         to: RawPartitionCount,
     },
-    /// Finds the keys of a topic that a new partition count moves.
+    /// Finds the keys of a topic that a new partition count moves. It accepts the same records as
+    /// `Identify`.
     #[cfg(feature = "records")]
     PlanTopic {
         /// The partition count after the change.
@@ -179,25 +182,17 @@ fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dy
             serialize_response(&options.run_without_records(partitions)?, None)
         }
         #[cfg(feature = "records")]
-        Question::PlanTopic { to, topic } => {
-            let to_partitions = Some(to.parse()?);
-            let options = PlanOptions { to_partitions, ..Default::default() };
-            let analysis = topic.analyze(records, |count| options.start(count))?;
-            if analysis.is_plain_text_file {
-                return Err(format!("{}: the lines have no partitions", topic.name).into());
-            }
-            serialize_topic_response(analysis, &topic.name)
-        }
+        Question::PlanTopic { to, topic } => plan_topic(topic, &records.into(), to.parse()?),
         #[cfg(feature = "records")]
         Question::Identify(topic) => {
             let options = IdentifyOptions::default();
-            let analysis = topic.analyze(records, |count| options.start(count))?;
+            let analysis = topic.analyze(&records.into(), |count| options.start(count))?;
             serialize_topic_response(analysis, &topic.name)
         }
         #[cfg(feature = "records")]
         Question::SplitKeys(topic) => {
             let options = SplitKeysOptions::default();
-            let analysis = topic.analyze(records, |count| options.start(count))?;
+            let analysis = topic.analyze(&records.into(), |count| options.start(count))?;
             serialize_topic_response(analysis, &topic.name)
         }
         Question::Settings { client, like } => {
@@ -207,6 +202,30 @@ fn try_handle_request(request: &[u8], records: Vec<u8>) -> Result<String, Box<dy
         #[cfg(feature = "records")]
         Question::Clients {} => serialize_response(&list_clients(), None),
     }
+}
+
+/// Plans a new partition count for a topic's records, and serializes the response.
+#[cfg(feature = "records")]
+fn plan_topic(
+    mut topic: Records,
+    records: &std::rc::Rc<[u8]>,
+    to: copartition::PartitionCount,
+) -> Result<String, Box<dyn Error>> {
+    // A plan needs no partitions, so on its own it would take the lines of any text for keys.
+    topic.analyze(records, |count| IdentifyOptions::default().start(count))?;
+
+    let options = PlanOptions { to_partitions: Some(to), ..Default::default() };
+    let mut analysis = topic.analyze(records, |count| options.clone().start(count))?;
+    // A request has no key format, so the one that the partitions show is used.
+    if let Some(key_format) = analysis.result.suggested_key_format() {
+        topic.key_format = key_format;
+        let format = KeyDisplayFormat::from_name(key_format.name()).unwrap_or_default();
+        let options = PlanOptions { key_display: KeyDisplay { format, redact: false }, ..options };
+        if let Ok(converted) = topic.analyze(records, |count| options.start(count)) {
+            analysis = converted;
+        }
+    }
+    serialize_topic_response(analysis, &topic.name)
 }
 
 /// Serializes the response to a request that reads no records.

@@ -6,6 +6,7 @@ use std::io::Cursor;
 use std::rc::Rc;
 
 use copartition::PartitionCount;
+use copartition::key::KeyFormat;
 use copartition_analysis::records::{Batch, Coverage};
 use copartition_analysis::{self as analysis, Analysis, AnalysisResult, ErrorKind, InputContext};
 use copartition_input::{DetectedInput, InputFormat, KeyField, ReadOptions, ReadPurpose, detect};
@@ -26,6 +27,9 @@ pub struct Records {
     key_field: Option<String>,
     /// The column or JSON field that holds the partition. By default, it is detected from its name.
     partition_field: Option<String>,
+    /// How the keys' text becomes the bytes that were hashed, once the records have shown that.
+    #[serde(skip)]
+    pub(crate) key_format: KeyFormat,
 }
 
 /// The result of an analysis of a topic, with information about how its records were read.
@@ -35,8 +39,6 @@ pub(crate) struct TopicAnalysis<R> {
     pub(crate) notes: Vec<String>,
     /// How much of the topic the records cover.
     pub(crate) coverage: Coverage,
-    /// Whether the file was read as one key per line. Any text file can be read that way.
-    pub(crate) is_plain_text_file: bool,
 }
 
 impl Records {
@@ -44,37 +46,33 @@ impl Records {
     /// count, and creates the analysis.
     pub(crate) fn analyze<A: Analysis>(
         &self,
-        content: Vec<u8>,
+        content: &Rc<[u8]>,
         start_analysis: impl FnOnce(PartitionCount) -> Result<A, analysis::Error>,
     ) -> Result<TopicAnalysis<A::Output>, Box<dyn Error>> {
-        let content: Rc<[u8]> = content.into();
         let count = match &self.partitions {
             Some(partitions) => partitions.parse()?,
-            None => self.infer_partition_count(&content)?,
+            None => self.infer_partition_count(content)?,
         };
 
         let mut analysis = start_analysis(count)?;
         let DetectedInput { mut source, note, format, key_origin, .. } =
-            self.open_source(&content, Some(count), ReadPurpose::KeysAndPartitions)?;
+            self.open_source(content, Some(count))?;
         analysis.read_source(source.as_mut()).map_err(|error| match (error.kind(), format) {
             (ErrorKind::MissingPartition, InputFormat::Lines) => {
                 format!("{error}: each line must be a key and its partition, such as user-3,5")
             }
             _ => error.to_string(),
         })?;
-        // A plan needs no partitions, so it could take whole lines such as `user-3,` for keys.
-        // Opening the input as a list of keys refuses such lines.
-        if format == InputFormat::Lines {
-            self.open_source(&content, Some(count), ReadPurpose::Keys)?;
-        }
 
         let info = source.info();
+        if let Some(field) = info.key_field.filter(|_| info.lacks_key_field) {
+            return Err(format!("{}: no record has the key field {field}", self.name).into());
+        }
         let coverage = info.coverage();
         let notes = note.into_iter().chain(info.warnings).collect();
         let mut result = analysis.finish()?;
         result.set_context(&InputContext { key_origin, ..InputContext::default() });
-        let is_plain_text_file = format == InputFormat::Lines && !self.is_pasted();
-        Ok(TopicAnalysis { result, notes, coverage, is_plain_text_file })
+        Ok(TopicAnalysis { result, notes, coverage })
     }
 
     /// Returns whether the records were pasted into the web page in `site/`, which asks for lines
@@ -88,13 +86,13 @@ impl Records {
         &self,
         content: &Rc<[u8]>,
         partition_count: Option<PartitionCount>,
-        purpose: ReadPurpose,
     ) -> Result<DetectedInput, analysis::Error> {
         let options = ReadOptions {
             key_field: self.key_field.clone().map(KeyField::Single),
             partition_field: self.partition_field.clone(),
             partition_count,
-            purpose,
+            key_format: self.key_format,
+            purpose: ReadPurpose::KeysAndPartitions,
             expects_key_partition_pairs: self.is_pasted(),
             ..ReadOptions::default()
         };
@@ -104,7 +102,7 @@ impl Records {
 
     /// Reads all records, and returns their highest partition plus 1.
     fn infer_partition_count(&self, content: &Rc<[u8]>) -> Result<PartitionCount, Box<dyn Error>> {
-        let mut source = self.open_source(content, None, ReadPurpose::KeysAndPartitions)?.source;
+        let mut source = self.open_source(content, None)?.source;
         let mut batch = Batch::new();
         let mut max_partition = 0;
         while source.read(&mut batch)? {

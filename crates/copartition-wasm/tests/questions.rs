@@ -140,13 +140,18 @@ fn a_mistyped_partition_of_a_pasted_pair_is_named_by_its_line() {
 }
 
 #[test]
-fn a_plan_takes_pasted_lines_for_keys_but_not_those_of_a_file() {
-    let plan = |name: &str| {
-        let topic = json!({ "name": name, "partitions": 12 });
-        send_request(&json!({ "plan-topic": { "to": 24, "topic": topic } }), b"Ann\nBob\n")
-    };
-    assert_eq!(plan("the pasted keys")["answer"]["keys"], 2);
-    assert_eq!(plan("letter.txt")["error"], "letter.txt: the lines have no partitions");
+fn a_plan_takes_numbers_as_the_bytes_that_their_partitions_show() {
+    // These are the partitions of 1000 to 1029 with Java's `LongSerializer`, from kafka-python.
+    const PARTITIONS: [u32; 30] = [
+        7, 11, 2, 3, 4, 0, 1, 11, 8, 6, 1, 6, 9, 5, 5, 5, 1, 2, 5, 8, 7, 10, 2, 8, 1, 10, 3, 10, 2,
+        6,
+    ];
+    let pairs = (1000..).zip(PARTITIONS).map(|(key, partition)| format!("{key},{partition}\n"));
+    let topic = json!({ "name": "the pasted keys", "partitions": 12 });
+    let request = json!({ "plan-topic": { "to": 24, "topic": topic } });
+    let plan = &send_request(&request, pairs.collect::<String>().as_bytes())["answer"];
+    assert_eq!((&plan["passed"], &plan["moved_keys"]), (&json!(true), &json!(15)), "{plan}");
+    assert_eq!(plan["moved"][0]["key"], "1000");
 }
 
 #[test]

@@ -32,7 +32,7 @@ pub(crate) use self::by_rule::{
 pub use self::catalogue::{ClientSetting, Clients, PartitionerNames, list_clients};
 pub(crate) use self::fix::likely_client_name;
 pub use self::fix::{Fix, RemedySetting};
-pub(crate) use self::policy::describe_policy;
+pub(crate) use self::policy::{describe_policy, places_keys_equally};
 pub use self::settings::{PolicyDifference, Settings, find_matching_settings};
 pub(crate) use self::settings::{format_since_version, partition_key_condition};
 pub(crate) use self::skew_causes::{

@@ -1,6 +1,6 @@
 //! Words a [`Policy`] for reports.
 
-use copartition::{Assigner, EmptyKey, Keyed, NullKey};
+use copartition::{Assigner, EmptyKey, Keyed, NullKey, Partitioner};
 
 use crate::key::Policy;
 
@@ -14,5 +14,19 @@ pub(crate) fn describe_policy(policy: Policy) -> String {
         _ => {
             policy.to_string().replace("built_in", "built-in").replace('_', " ").replace(':', ", ")
         }
+    }
+}
+
+/// Returns whether two partitioners send every non-empty key to the same partition. A partitioner
+/// that chooses at send time, such as round robin, does not even match itself. Two that always use
+/// partition 0 do match.
+pub(crate) fn places_keys_equally(left: &Partitioner, right: &Partitioner) -> bool {
+    match (left.keyed(), right.keyed()) {
+        (Keyed::Rule(left_rule), Keyed::Rule(right_rule)) => {
+            left_rule.name() == right_rule.name()
+                && left.hashed_input().can_equal(right.hashed_input())
+        }
+        (Keyed::Partition0, Keyed::Partition0) => true,
+        _ => false,
     }
 }

@@ -10,7 +10,7 @@ use copartition::{
 use serde::Serialize;
 
 use super::other_topics_fact;
-use super::policy::describe_policy;
+use super::policy::{describe_policy, places_keys_equally};
 use super::recipe::Recipe;
 use super::snippet::{add_setting, add_snippets};
 use crate::answer::{AnalysisResult, CsvTable, RowSink, SCHEMA_VERSION};
@@ -77,6 +77,9 @@ pub struct Settings {
     /// Whether `current_setting` selects the same partitioner as the matching setting.
     #[serde(skip)]
     is_set_already: bool,
+    /// Whether the client's partitioner already gives every non-empty key the target's partition.
+    #[serde(skip)]
+    has_same_keys: bool,
     /// The complete code for copartition's partitioner, which the report shows instead of
     /// `drop_in`.
     #[serde(skip)]
@@ -132,6 +135,9 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
     let matching = MatchingSetting::find(client, like)?;
     let current = matching.variant;
     let target_client = resolve(like)?.client;
+    // A name can resolve to a partitioner that only a setting turns on.
+    let row_in_use =
+        current.or_else(|| resolve_client(client).ok()?.client.filter(|row| row.default));
     let MatchingSetting { client, version, like, row, possible, since, .. } = matching;
     let configured = matching.partitioner();
     Ok(Settings {
@@ -162,6 +168,9 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
         is_set_already: current
             .zip(row)
             .is_some_and(|(current, advised)| current.partitioner == advised.partitioner),
+        has_same_keys: row_in_use.and_then(Client::partitioner).is_some_and(|in_use| {
+            in_use.hashed_input() == like.hashed_input() && places_keys_equally(in_use, like)
+        }),
         snippets: drop_in_snippets(client, like),
         recipe: Recipe::find(client, like),
         keyed_alternatives: match target_client {
@@ -422,7 +431,7 @@ impl Settings {
         }
         report.add_facts(self.assumptions());
         report.add_facts(partition_key_condition(row.partitioner, target));
-        if !is_in_use || !self.possible {
+        if (!is_in_use || !self.possible) && !self.has_same_keys {
             report.add_facts(change_warnings());
         }
 
@@ -430,7 +439,7 @@ impl Settings {
         if row.default && self.since.is_some() && self.possible {
             self.add_earlier_versions_step(&mut report, row);
         }
-        if !is_in_use {
+        if !is_in_use && !self.has_same_keys {
             let command =
                 format!("plan -n PARTITIONS --partitioner {name} --to-partitioner {target}");
             report.add_next_step("see which keys this change moves", command);
@@ -487,6 +496,11 @@ impl Settings {
             format!("{name}{versions} matches {target} already: no change is needed")
         } else if is_in_use {
             format!("{name}{versions} matches {target} by default: no setting is needed")
+        } else if self.has_same_keys {
+            format!(
+                "keys already go to the same partitions with {name} as with {target}; this \
+                 setting{versions} only changes where null or empty keys go"
+            )
         } else {
             format!("use this setting to make {name}{versions} match {target}")
         };

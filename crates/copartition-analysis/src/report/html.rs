@@ -116,7 +116,7 @@ fn render_block(block: &ReportBlock, input: &str) -> String {
             format!("<ol>\n{}</ol>\n", items.collect::<String>())
         }
         ReportBlock::Facts(facts) => render_facts(facts),
-        ReportBlock::Summary(facts) => render_facts(facts),
+        ReportBlock::Summary(facts) => render_summary(facts),
         ReportBlock::CheckItems(checks) => {
             let items: String = checks.iter().map(render_check_item).collect();
             format!("<ul class=\"findings\">\n{items}</ul>\n")
@@ -144,6 +144,20 @@ fn render_facts(facts: &[(impl AsRef<str>, String)]) -> String {
         format!("<dt>{}</dt><dd>{}</dd>\n", escape_html(label.as_ref()), escape_html(text))
     });
     format!("<dl>\n{}</dl>\n", facts.collect::<String>())
+}
+
+/// Renders the summary of a repair. Its indented lines are code, as in the text report.
+fn render_summary(facts: &[(impl AsRef<str>, String)]) -> String {
+    let as_code = |text: &'_ str| text.strip_prefix("  ").map(|line| format!("{line}\n"));
+    let are_code = |texts: [&str; 2]| texts.iter().all(|text| as_code(text).is_some());
+    let groups = facts.chunk_by(|(_, one), (_, other)| are_code([one, other]));
+    let rows = groups.filter_map(|group| {
+        let (label, text) = group.first()?;
+        let code: Option<String> = group.iter().map(|(_, text)| as_code(text)).collect();
+        let content = code.map_or_else(|| escape_html(text).to_string(), |code| render_code(&code));
+        Some(format!("<dt>{}</dt><dd>{content}</dd>\n", escape_html(label.as_ref())))
+    });
+    format!("<dl>\n{}</dl>\n", rows.collect::<String>())
 }
 
 /// Renders a numbered step. Each setting and the command have a code block of their own, which can

@@ -2,13 +2,13 @@
 //! user wants to match. If they differ, finds the **remedy**: the change that makes them match.
 
 use copartition::{
-    Client, EmptyKey, Error, Keyed, MatchingSetting, NullKey, Partitioner, client_parts,
-    client_rows,
+    Client, EmptyKey, Error, MatchingSetting, NullKey, Partitioner, client_parts, client_rows,
 };
 
 use super::choice::Decision;
 use super::result::ClientLikeness;
 use crate::clients::find_matching_settings;
+use crate::clients::places_keys_equally;
 
 /// Compares the selected partitioner with `target`. Returns `None` if that partitioner is unknown.
 ///
@@ -104,20 +104,6 @@ fn find_hashed_input_row(
 
     let has_same_rule = selected.rule()?.name() == target.rule()?.name();
     has_same_rule.then_some(target_row)
-}
-
-/// Returns whether two partitioners send every non-empty key to the same partition. A partitioner
-/// that chooses at send time, such as round robin, does not even match itself. Two that always use
-/// partition 0 do match.
-pub(super) fn places_keys_equally(left: &Partitioner, right: &Partitioner) -> bool {
-    match (left.keyed(), right.keyed()) {
-        (Keyed::Rule(left_rule), Keyed::Rule(right_rule)) => {
-            left_rule.name() == right_rule.name()
-                && left.hashed_input().can_equal(right.hashed_input())
-        }
-        (Keyed::Partition0, Keyed::Partition0) => true,
-        _ => false,
-    }
 }
 
 /// Returns whether two partitioners have the same empty key policy. All policies that leave the

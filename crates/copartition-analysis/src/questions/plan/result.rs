@@ -1,5 +1,6 @@
 //! The result types of `plan`, which serialize to its JSON document.
 
+use copartition::key::KeyFormat;
 use serde::Serialize;
 
 use super::checklist::Checklist;
@@ -30,6 +31,18 @@ impl Plan {
     /// Returns whether only a sample was counted because the keys did not fit in memory.
     pub fn needs_more_memory(&self) -> bool {
         self.totals.counted.as_ref().is_some_and(|counts| counts.sampled)
+    }
+
+    /// Returns the key format that turns the keys into the bytes that their producer has hashed, if
+    /// the partitions show that they are other bytes.
+    pub fn suggested_key_format(&self) -> Option<KeyFormat> {
+        match self.totals.other_hash_input? {
+            HashedForm::Int => Some(KeyFormat::Int),
+            HashedForm::Long => Some(KeyFormat::Long),
+            HashedForm::Quoted => Some(KeyFormat::JsonString),
+            HashedForm::UuidBytes => Some(KeyFormat::UuidBytes),
+            _ => None,
+        }
     }
 
     /// Names the other partitioners that fit the records, for a format that has no place for them.
