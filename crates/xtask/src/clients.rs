@@ -68,7 +68,7 @@ impl ClientList {
             && !client.oracle_programs().is_empty()
     }
 
-    /// Returns the clients that match a pattern such as `kafkajs` or `sarama@1.61`. The name may be
+    /// Returns the clients that match a pattern such as `kafkajs` or `sarama@1.38`. The name may be
     /// any part of the package name, or copartition's whole name for the client. Finding no client is an error.
     pub fn matching(&self, pattern: &str) -> Result<Vec<&Client>> {
         let (name, version) = split_specifier(pattern);

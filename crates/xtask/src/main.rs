@@ -173,7 +173,7 @@ enum Task {
     Picture,
     /// Run real Kafka clients, and compare their results with `tests/vectors/` and copartition.
     Oracle {
-        /// Run only these clients, such as kafkajs or sarama@1.61. See `tests/clients.toml`.
+        /// Run only these clients, such as kafkajs or sarama. See `tests/clients.toml`.
         client: Vec<String>,
         /// Add the clients that take minutes to build, and compare more random keys.
         #[arg(long)]
