@@ -1372,6 +1372,11 @@ export interface MovedKey {
 export interface Plan {
   /** The version of the JSON format. */
   readonly schema: number;
+  /**
+   * True if the plan holds, and null if it cannot tell: no known partitioner explains the records,
+   * several do, there are no keys, or records could not be read. It is never false.
+   */
+  readonly passed: boolean | null;
   /** The partition count and the partitioner before the change. */
   readonly from: PlanSide;
   /** The partition count and the partitioner after the change. */

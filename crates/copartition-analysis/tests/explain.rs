@@ -92,11 +92,12 @@ fn a_client_that_agrees_with_java_only_for_this_key_or_count_is_marked()
         with_6_partitions.contains("5  java, kafka-python, aiokafka, kafkajs and "),
         "{with_6_partitions}"
     );
-    let expected = "(differs from java for 83% of all keys), platformatic (50%)";
+    let expected = "(differs from java for 83% of all keys), platformatic, pandaproxy (50%)";
     assert!(platformatic_line(&with_6_partitions).contains(expected), "{with_6_partitions}");
 
     let with_16_partitions = render(16)?;
-    let expected = "platformatic (same as java for every key, but not with 24 partitions)";
+    let expected =
+        "platformatic, pandaproxy (same as java for every key, but not with 24 partitions)";
     assert!(platformatic_line(&with_16_partitions).contains(expected), "{with_16_partitions}");
     Ok(())
 }

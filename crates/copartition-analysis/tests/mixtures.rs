@@ -286,7 +286,7 @@ fn the_summary_names_the_rule_and_its_caveats_or_says_what_is_missing() -> TestR
     assert_eq!(
         sentence(12, 2, 12)?,
         "cannot tell yet: the 2 keys match java (murmur2), platformatic (murmur2-unsigned), beats \
-         (fnv1a-mask) or 1 more, but the chance of coincidence is 1 in 6; 4 keys would be enough",
+         (fnv1a-mask) or 1 more, but the chance of coincidence is 1 in 5; 4 keys would be enough",
         "each of the {} rules is one more way to match by coincidence: if you have added a rule, \
          update the chance, the other matches and the number of keys in this test",
         copartition::RULES.len()

@@ -635,7 +635,8 @@ fn a_reference_is_reported_once_and_does_not_pass_until_it_is_ignored() {
         for client in ["spring-kafka", "java", "java@2.4"] {
             let checked = check(client, name, text, &[]);
             assert_eq!(checked.passed, None, "{text}");
-            let [finding] = &checked.settings[..] else { panic!("{text}: {checked:?}") };
+            assert_eq!(checked.settings.len(), 1, "{text}: {checked:?}");
+            let finding = checked.settings.first().unwrap();
             assert!(finding.effect == Effect::Unknown && finding.text.ends_with("-references"));
 
             // A file that has nothing but references is empty without them.

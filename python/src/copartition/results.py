@@ -2406,6 +2406,13 @@ class Plan(Answer):
         return self._given["schema"]
 
     @property
+    def passed(self) -> bool | None:
+        """True if the plan holds, and null if it cannot tell: no known partitioner explains the
+        records, several do, there are no keys, or records could not be read. It is never false.
+        """
+        return self._given.get("passed", self._passed or None)
+
+    @property
     def from_(self) -> PlanSide:
         """The partition count and the partitioner before the change."""
         return self._made(PlanSide, "from")

@@ -29,12 +29,26 @@ impl Trial<'_> {
         let is_exact = have_same(&identify, &self.identify, &["/keys", "/split_keys"])?
             && have_same(&split_keys, &self.split_keys, &["/keys", "/split_keys"])?;
         self.record_always("little memory: the counts of keys are exact", is_exact);
+        // Two forms with overlapping ids cannot be compared, which gives "cannot tell" with their names.
+        let has_two_forms = !self.history.producers.is_sorted_by(|one, next| one.form == next.form);
+        let is_uncompared = |output: &CommandOutput| {
+            has_two_forms && output.report.contains("too many keys to compare those written")
+        };
+        let has_same_status = |output: &CommandOutput, exact: &CommandOutput| {
+            output.exit_code == exact.exit_code
+                || ((exact.exit_code, output.exit_code) == (0, 3) && is_uncompared(output))
+        };
+        let is_same = has_same_status(&identify, &self.identify)
+            && has_same_status(&split_keys, &self.split_keys);
         self.record_always(
-            "little memory: the exit statuses are the same",
-            (identify.exit_code, split_keys.exit_code)
-                == (self.identify.exit_code, self.split_keys.exit_code),
+            "little memory: the exit statuses are the same, or name two forms",
+            is_same,
         );
-        let kinds = |output: &CommandOutput| output.array_field("/findings", "kind");
+        let kinds = |output: &CommandOutput| -> TestResult<_> {
+            let mut kinds = output.array_field("/findings", "kind")?;
+            kinds.retain(|kind| kind != "too_many_keys" || !is_uncompared(output));
+            Ok(kinds)
+        };
         let is_same = kinds(&identify)? == kinds(&self.identify)?
             && have_same(&identify, &self.identify, &["/partitioner"])?;
         // Rules with few keys are significant or not by a small margin, which a sample can tip.
@@ -47,22 +61,16 @@ impl Trial<'_> {
             self.split_keys.integer_at("/split_keys")? > 0,
             !exit_codes.contains(&0),
         );
-        let has_two_forms = !self.history.producers.is_sorted_by(|one, next| one.form == next.form);
-        // Samples of two large forms can miss a few ids, as they do in 2 of 2,321 histories.
-        self.record_budgeted(
-            0.5,
+        self.record_invariant(
             "no memory for digests: ids in two forms do not pass",
             !self.split_keys.array_field("/two_encodings", "ids")?.is_empty(),
             !exit_codes.contains(&0),
         );
-        // With 55 digests, two forms cannot be compared, which gives "cannot tell" with their names.
-        let names_forms = [&identify, &split_keys]
-            .iter()
-            .all(|output| output.report.contains("too many keys to compare those written"));
+        let names_forms = is_uncompared(&identify) && is_uncompared(&split_keys);
         self.record_invariant(
             "no memory for digests: a healthy topic with one rule passes",
             self.identify.exit_code == 0 && self.identify.text_at("/verdict")? == "one",
-            exit_codes == [0, 0] || (has_two_forms && names_forms && exit_codes == [3, 3]),
+            exit_codes == [0, 0] || (names_forms && exit_codes == [3, 3]),
         );
         Ok(())
     }

@@ -101,8 +101,9 @@ fn ids_are_counted_with_30000_keys_and_default_options() -> TestResult {
 #[test]
 fn escapes_do_not_lower_the_limit_of_16_schema_ids() -> TestResult {
     for (schemas, status) in [(9, Status::Passed), (16, Status::Passed), (17, Status::Unknown)] {
-        // Each schema id gets a run of ids, so that it has keys with and without escapes.
-        let schema_id = |id: usize| (1 + id / ACCENT_INTERVAL % schemas) as u32;
+        // Each schema id gets a run of ids, so that it has keys with and without escapes. Only the
+        // last one has more keys than can be looked up.
+        let schema_id = |id: usize| (1 + id / ACCENT_INTERVAL).min(schemas) as u32;
         let keys =
             (0..SMALL.keys).map(|id| schema_id_prefix(schema_id(id), escaped(id).as_bytes()));
         assert_eq!(SMALL.identify(&write_keys(keys))?.status(), status, "{schemas}");

@@ -279,7 +279,8 @@ fn little_endian_ids_beside_other_ids_as_text_pass() -> TestResult {
 /// Returns the status of a topic whose last schema id has only one key. With `has_duplicate`, that
 /// key's id also occurs with the schema id before it.
 fn check_schemas(scale: Scale, schemas: u32, has_duplicate: bool) -> TestResult<Status> {
-    let schema_ids = (1..schemas).cycle();
+    // Only schema 1 has more keys than can be looked up.
+    let schema_ids = (1..schemas).cycle().take(500).chain(std::iter::repeat(1));
     let keys = schema_ids.zip(FIRST_ID..).take(scale.keys).map(|(schema, id)| avro(schema, id));
     let last_id = if has_duplicate { FIRST_ID + u64::from(schemas) - 2 } else { 2 * FIRST_ID };
     let records = keys.chain([avro(schemas, last_id)]).map(|key| Record::new(JAVA, key));

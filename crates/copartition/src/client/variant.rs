@@ -31,6 +31,7 @@ const REMAINING_SETTINGS: &[(&str, &str, &str)] = &[
          pass has this setting too",
     ),
     ("rdkafka-ruby", "partitioner", "you remove the setting `partitioner`"),
+    ("rsyslog", "partitioner", "you remove `partitioner` from `topicConfParam`"),
     ("ruby-kafka", "Kafka::Partitioner.new", "you remove `hash_function: :murmur2`"),
     ("ruby-kafka", "partition_key", "you pass `key:` and no `partition_key:` to `produce`"),
     (
@@ -101,6 +102,10 @@ pub(super) fn undo_condition(
             "you remove `partitioner_key_uses_bytesize = true`, and any other value of `partitioner`"
         }
         ("rpk", "jvm_partitioner") if !is_code => "you remove `--jvm-partitioner`",
+        ("rsyslog", "round_robin") if !is_code => "you remove `partitions.number`",
+        ("rsyslog", _) if advised.is_some_and(|row| row.setting == "round_robin") => {
+            "you remove `partitions.auto`"
+        }
         // In all other clients, custom code overrides the settings.
         _ if is_code => return None,
         _ => {
