@@ -415,19 +415,6 @@ extern "C" {
 #endif // __cplusplus
 
 /**
- * Computes the partition to which Kafka's Java client sends a key:
- * `(murmur2(key) & 0x7fffffff) % partitions`.
- *
- * The arguments, the result and the status are those of cop_partition for "java", so a null key
- * gives COP_UNASSIGNED. A static program that calls only this function links no table of clients.
- */
-COP_NODISCARD
-cop_status cop_partition_java(const void *key,
-                              size_t len,
-                              int32_t partitions,
-                              int32_t *out);
-
-/**
  * Returns the version of the linked library, such as "0.1.0". COP_VERSION is the version of the
  * header.
  *

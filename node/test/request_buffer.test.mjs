@@ -38,7 +38,7 @@ test('the bound function keeps its buffer alive', { skip: isWebAssembly }, () =>
 test('results stay right while garbage is collected and workers end', () => {
   const program = async ({ partition }) => {
     const { Worker } = require('node:worker_threads')
-    const file = Object.keys(require.cache).find((name) => /index\.cjs$/.test(name))
+    const file = Object.keys(require.cache).find((name) => name.endsWith('index.cjs'))
     const inWorker = `const { partition } = require(${JSON.stringify(file)})
       gc()
       require('node:worker_threads').parentPort.postMessage(partition(Buffer.from('user-1'), 6))`

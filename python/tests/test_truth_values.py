@@ -45,7 +45,6 @@ def test_other_checks_are_true_only_if_the_partitioners_agree() -> None:
 
 def test_results_that_are_not_checks_are_always_true() -> None:
     assert copartition.spread([], 6)
-    assert copartition.plan(6, to=12, keys=[])
 
 
 def test_a_history_with_times_reports_the_records_that_it_could_not_date() -> None:

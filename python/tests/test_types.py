@@ -40,7 +40,7 @@ def test_the_stubs_match_the_module(tmp_path: Path) -> None:
     names = (name for name in results.__all__ if get_origin(getattr(results, name)) is Literal)
     literals = [rf"copartition\.results\.{name}" for name in names]
     assert len(literals) >= 9
-    literals.append(r"copartition\._analysis\.KeyFormat")
+    literals += [r"copartition\._analysis\.KeyFormat", r"copartition\._names\.PlacesEveryKey"]
     allowed.write_text("\n".join([ELSEWHERE, ONLY_TYPES, ONE_OVERLOAD, TYPE_PARAMETERS, *literals]))
     config.write_text(CONFIG)
     options = ("--allowlist", str(allowed), "--mypy-config-file", str(config))

@@ -14,8 +14,14 @@ use cbindgen::{Builder, Config};
 use snapbox::Data;
 
 /// The items that a producer needs, which the header declares before all others.
-const FIRST_PART_NAMES: [&str; 5] =
-    ["COP_UNASSIGNED", "cop_status", "cop_partitioner_find", "cop_partition", "cop_status_message"];
+const FIRST_PART_NAMES: [&str; 6] = [
+    "COP_UNASSIGNED",
+    "cop_status",
+    "cop_partitioner_find",
+    "cop_partition",
+    "cop_partition_java",
+    "cop_status_message",
+];
 
 #[test]
 fn the_header_matches_the_library() {
