@@ -109,7 +109,7 @@ impl<'a> Template<'a> {
                 slots.push((start..start + encoded.len(), encode));
             }
         }
-        let ranges = ByteRanges::from_keys(sample.keys().chain(sample.extremes()));
+        let ranges = ByteRanges::from_keys(sample.keys().chain(sample.extremes.keys()));
         Some(Self { sample, example, slots, ranges })
     }
 

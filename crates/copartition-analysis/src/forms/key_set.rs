@@ -15,6 +15,10 @@ use super::counterparts::{ParsedKey, Template};
 use crate::observed::{FormSamples, KeyOccurrence, ObservedTopic, StratumSample};
 use crate::records::RecordMetadata;
 
+/// The keys with and without JSON escapes count as compared after this many lookups. One serializer
+/// writes both, so their ranges overlap in every healthy topic.
+const MIN_LOOKUPS_WITHIN_SERIALIZER: f64 = 16.0;
+
 /// A topic's stored keys, and those that its census adds.
 pub(crate) struct KeySet<'a> {
     observed: &'a ObservedTopic,
@@ -62,7 +66,7 @@ impl<'a> KeySet<'a> {
             set.has_assumed_keys = true;
             // Two ranges may overlap only at their ends, so those keys get counterparts too.
             let samples = set.forms.iter().flat_map(|forms| forms.samples());
-            let extremes = samples.flat_map(StratumSample::extremes);
+            let extremes = samples.flat_map(|sample| sample.extremes.keys());
             let missing = extremes.filter(|key| set.occurrences(key).is_empty());
             let assumed = assume_keys(missing.map(<[u8]>::to_vec));
             set.counterparts.extend(assumed);
@@ -122,24 +126,35 @@ impl<'a> KeySet<'a> {
     /// the `long` 7 is not.
     fn guess_counterparts(&self, sample: &StratumSample) -> Counterparts {
         let tracked = self.observed.tracked_sample();
-        let is_ruled_out = |key: &[u8]| sample.rate() >= 1.0 && tracked.contains_key(key);
+        let lookups = sample.keys().count() as f64 * tracked.rate();
         let is_lookalike = |key| self.other_templates(sample).any(|other| other.has_lookalike(key));
 
         let mut guesses = Vec::new();
         for template in self.other_templates(sample) {
             // The rarer form decides. If the counts are similar, either may be the rarer one.
-            if sample.key_count() > 2.0 * template.sample.key_count() {
+            let is_more_common = sample.key_count() > 2.0 * template.sample.key_count();
+            let is_one_serializer = sample.has_same_serializer(template.sample);
+            if is_one_serializer && (is_more_common || lookups >= MIN_LOOKUPS_WITHIN_SERIALIZER) {
                 continue;
             }
+            let are_lookups_final = is_one_serializer || sample.rate() >= 1.0;
+            let resembles = |key: &Vec<u8>| template.ranges.contains(key);
+            let is_open = |key: &Vec<u8>| !(are_lookups_final && tracked.contains_key(key));
 
-            let keys = sample.keys().chain(sample.extremes());
+            // Both forms' extremes are tried, because only one of them may sort like its ids.
+            let keys = sample.keys().filter(|_| !is_more_common).chain(sample.extremes.keys());
+            let mut derived = Vec::new();
             for key in keys.filter(|key| !is_lookalike(*key)).map(ParsedKey::new) {
-                let is_plausible = |key: &Vec<u8>| template.ranges.contains(key);
-                let derived = template.derive(&key).into_iter().filter(is_plausible);
-                guesses.extend(derived.filter(|key| !is_ruled_out(key)));
+                derived.extend(template.derive(&key).into_iter().filter(resembles).filter(is_open));
                 // A key with a further field cannot be looked up. Only one is assumed, because
                 // several would look like the children of one id.
-                guesses.extend(template.add_field(&key).into_iter().find(is_plausible));
+                if !is_more_common && !is_one_serializer {
+                    guesses.extend(template.add_field(&key).into_iter().find(resembles));
+                }
+            }
+            // One key shows that the ranges overlap, but the search may need several matches.
+            if derived.iter().any(|key| template.sample.extremes.enclose(key)) {
+                guesses.append(&mut derived);
             }
         }
         assume_keys(guesses)

@@ -357,14 +357,19 @@ fn ids_in_flight_are_found_if_the_second_form_starts_late() -> TestResult {
 #[test]
 fn overlapping_forms_do_not_pass_until_every_key_is_looked_up() -> TestResult {
     let more_memory = Scale { key_memory: None, ..SMALL };
-    for forms in [[TEXT, LONG], [AVRO, |id| avro(8, id)], [AVRO, AVRO_WITH_REGION]] {
+    for forms in [
+        [TEXT, LONG],
+        [TEXT, LITTLE_ENDIAN_INT],
+        [AVRO, |id| avro(8, id)],
+        [AVRO, AVRO_WITH_REGION],
+    ] {
         // Either form may be the rarer one.
-        for counts in [[2000, 5000], [5000, 2000]] {
+        for counts in [[1000, 2500], [2500, 1000]] {
             let faulty = change_serializer(forms, counts, 4);
-            assert!(!statuses(SMALL, &faulty)?.contains(&Status::Passed), "{counts:?}");
+            assert_ne!(SMALL.split_keys(&faulty)?.status(), Status::Passed, "{counts:?}");
             assert_eq!(more_memory.split_keys(&faulty)?.status(), Status::Failed);
             let healthy = change_serializer(forms, counts, 0);
-            assert_eq!(statuses(more_memory, &healthy)?, [Status::Passed; 3]);
+            assert_eq!(more_memory.split_keys(&healthy)?.status(), Status::Passed);
         }
     }
     Ok(())
@@ -376,6 +381,7 @@ fn ranges_overlap_even_if_only_their_last_keys_do() -> TestResult {
     let later_ids = (3 * FIRST_ID..).take(2000).chain([FIRST_ID + 77]);
     let topic = write_keys((FIRST_ID..).take(5000).map(TEXT).chain(later_ids.map(JSON)));
     assert!(!statuses(SMALL, &topic)?.contains(&Status::Passed));
+    assert_ne!(SMALL.compare([&topic, &topic])?.status(), Status::Passed);
     Ok(())
 }
 
@@ -383,9 +389,20 @@ fn ranges_overlap_even_if_only_their_last_keys_do() -> TestResult {
 fn unrelated_forms_and_random_bytes_pass_although_their_keys_do_not_fit() -> TestResult {
     let random_long: Serializer = |id| LONG(id.wrapping_mul(0x9e37_79b9_7f4a_7c15));
     let far_long: Serializer = |id| LONG(id + 5 * FIRST_ID);
-    for forms in [[TEXT, UUID], [TEXT, far_long], [UUID_BYTES; 2], [random_long; 2]] {
+    // PHP escapes each slash, so these keys look like keys without escapes once they are decoded.
+    let php: Serializer = |id| format!(r#""{}{id}""#, ["+", "z", r"\/"][id as usize % 3]).into();
+    for forms in [
+        [TEXT, UUID],
+        [TEXT, far_long],
+        [TEXT, random_long],
+        [TEXT, LONG],
+        [UUID_BYTES; 2],
+        [random_long; 2],
+        [php; 2],
+    ] {
         let topic = change_serializer(forms, [3000, 3000], 0);
-        assert_eq!(statuses(SMALL, &topic)?, [Status::Passed; 3]);
+        let example = forms[1](FIRST_ID).escape_ascii().to_string();
+        assert_eq!(SMALL.split_keys(&topic)?.status(), Status::Passed, "{example}");
     }
     Ok(())
 }

@@ -1,6 +1,7 @@
 //! Samples a topic's keys separately for each way in which they are serialized (stratified
 //! sampling), so that a few `long` keys are all kept among millions of text keys.
 
+use super::extremes::Extremes;
 use crate::key::key_form::{MAX_CLASSIFIED_KEY_BYTES, has_replacement_character, is_plain_text};
 use crate::key::spelling::{find_spellings, partial_spellings};
 use crate::key::{KeyBody, KeyForm, PrefixDetection};
@@ -75,18 +76,12 @@ pub(crate) struct StratumSample {
     keys: KeyTable<OccurrenceList>,
     records: u64,
     period: Option<Span>,
-    /// The smallest and the largest of all keys. Shorter keys are smaller, as numbers in text are.
-    extremes: [Vec<u8>; 2],
+    pub(crate) extremes: Extremes,
 }
 
 impl StratumSample {
     pub(crate) fn keys(&self) -> impl Iterator<Item = &[u8]> {
         self.keys.iter().map(|(key, _)| key)
-    }
-
-    /// Returns the smallest and the largest of all keys, which the sample rarely has.
-    pub(crate) fn extremes(&self) -> impl Iterator<Item = &[u8]> {
-        self.extremes.iter().map(Vec::as_slice)
     }
 
     /// Returns the fraction of the stratum's keys that is kept.
@@ -103,6 +98,11 @@ impl StratumSample {
     /// JSON escapes.
     pub(crate) fn has_partial_spelling(&self) -> bool {
         self.stratum.spellings & partial_spellings() != 0
+    }
+
+    /// Returns whether the keys of both samples differ at most in a partial spelling.
+    pub(crate) fn has_same_serializer(&self, other: &Self) -> bool {
+        self.stratum.has_same_serializer(other.stratum)
     }
 
     /// Returns whether the keys of both samples are serialized alike.
@@ -138,11 +138,8 @@ impl FormSamples {
     ) -> Option<usize> {
         let index = known_index.or_else(|| self.classify(key))?;
         let sample = self.samples.get_mut(index)?;
-        let [smallest, largest] = &mut sample.extremes;
-        if (key.len(), key) > (largest.len(), largest) {
-            key.clone_into(largest);
-        } else if (key.len(), key) < (smallest.len(), smallest) {
-            key.clone_into(smallest);
+        if known_index.is_none() {
+            sample.extremes.add(key);
         }
         for occurrence in occurrences {
             sample.records = sample.records.saturating_add(occurrence.records);
@@ -164,7 +161,7 @@ impl FormSamples {
                 self.serializer_count += 1;
             }
             let keys = KeyTable::new(MAX_KEYS_PER_STRATUM, self.bytes_per_stratum);
-            let extremes = [key.to_vec(), key.to_vec()];
+            let extremes = Extremes::new(key);
             self.samples.push(StratumSample { stratum, keys, records: 0, period: None, extremes });
             self.samples.len() - 1
         }))

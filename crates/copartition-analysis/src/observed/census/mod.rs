@@ -11,6 +11,7 @@
 //! | which keys are split | [`Census::split_keys`] | while those keys fit in memory |
 //! | which keys are serialized differently | [`FormSamples`] | for the rare forms |
 
+mod extremes;
 mod form_samples;
 mod key_locations;
 mod placement_check;

@@ -88,6 +88,11 @@ impl<'a> TopicPair<'a> {
         // Each of these steps reads the result of the step before it.
         pair.compare_keys(key_display);
         pair.forms = FormComparison::new([one, other], pair.comparison.shared_keys);
+        if pair.forms.same_values.is_none() && pair.forms.uncompared.is_none() {
+            // An id with two keys in one topic would also be a fault of the pair.
+            pair.forms.uncompared =
+                sides.iter().find_map(|side| side.health().key_forms.uncompared_forms.clone());
+        }
         pair.comparison.completeness.has_uncompared_forms = pair.forms.uncompared.is_some();
         pair.comparison.has_ambiguous_values = pair.forms.ambiguous_values.is_some();
         pair.comparison.checks = pair.run_checks();
