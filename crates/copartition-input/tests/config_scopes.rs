@@ -602,7 +602,7 @@ fn the_opentelemetry_exporters_settings_are_known_as_its_files_write_them() {
 }
 
 /// Files in which a Spring producer gets settings from a source that is not read.
-const FILES_WITH_REFERENCES: [(&str, &str); 18] = [
+const FILES_WITH_REFERENCES: [(&str, &str); 19] = [
     ("a.yml", "spring.config.import: kafka.yml"),
     ("a.yml", "spring: {config: {import: [a.yml, b.yml]}, kafka.consumer.group-id: g}"),
     ("a.yml", "spring: {config.import: a.yml, kafka.producer: {bootstrap-servers: k, acks: 1}}"),
@@ -619,6 +619,7 @@ const FILES_WITH_REFERENCES: [(&str, &str); 18] = [
     ("a.yml", "services: {a: {environment: ['JAVA_OPTS=${JAVA_OPTS} -Xmx1g']}}"),
     ("a.yml", "services: {a: {environment: {SPRING_APPLICATION_JSON: $SETTINGS}}}"),
     ("a.yml", "include: [orders/compose.yml, {path: billing/compose.yaml, env_file: a.env}]"),
+    ("a.yml", "{name: shop, include: ['oci://example.org/shop:1']}"),
     ("a.yml", "{include: [base], services: {db: {image: postgres}}}"),
     ("a.yml", "containers: [{envFrom: [{configMapRef: {name: a}}, {secretRef: {name: b}}]}]"),
 ];
@@ -700,8 +701,15 @@ fn a_reference_may_correct_a_default_but_not_a_setting() {
 
 #[test]
 fn passed_on_options_that_name_a_partitioner_are_not_ignored() {
-    let text = "services: {a: {environment: ['JAVA_OPTS=${JAVA_OPTS} -Dpartitioner.class=RR']}}";
-    assert_eq!(check_own_settings("java", "a.yml", text).passed, None);
+    for (options, passed, own) in [
+        ("${JAVA_OPTS} -Dpartitioner.class=RR", Some(false), Some(false)),
+        ("${JAVA_OPTS} -Dapp.topic.partitions=12", None, Some(true)),
+        ("${JAVA_OPTS:--Dpartitioner.class=RR}", None, None),
+    ] {
+        let text = format!("services: {{a: {{environment: ['JAVA_OPTS={options}']}}}}");
+        assert_eq!(check("java", "a.yml", &text, &[]).passed, passed, "{options}");
+        assert_eq!(check_own_settings("java", "a.yml", &text).passed, own, "{options}");
+    }
 }
 
 #[test]

@@ -168,9 +168,11 @@ pub fn find_matching_settings(client: &str, like: &str) -> Result<Settings, Erro
         is_set_already: current
             .zip(row)
             .is_some_and(|(current, advised)| current.partitioner == advised.partitioner),
-        has_same_keys: row_in_use.and_then(Client::partitioner).is_some_and(|in_use| {
-            in_use.hashed_input() == like.hashed_input() && places_keys_equally(in_use, like)
-        }),
+        // Advice with a condition, such as another output of Fluentd, can change what is hashed.
+        has_same_keys: matching.condition().is_none()
+            && row_in_use.and_then(Client::partitioner).is_some_and(|in_use| {
+                in_use.hashed_input() == like.hashed_input() && places_keys_equally(in_use, like)
+            }),
         snippets: drop_in_snippets(client, like),
         recipe: Recipe::find(client, like),
         keyed_alternatives: match target_client {

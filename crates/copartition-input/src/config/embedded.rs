@@ -129,6 +129,15 @@ fn parse_content(setting: &FileSetting) -> ValueContent {
     if holds_options && is_placeholder && !mentions_partitioning {
         return ValueContent::PassedOn;
     }
+    if is_jvm_options
+        && is_placeholder
+        && let Some(mut settings) = parse_command(text)
+    {
+        // The options that are written out count, and the others remain a reference.
+        let path = vec![PathSegment::Name(name.into())];
+        settings.push(FileSetting::new(path, SettingValue::PassedOn));
+        return ValueContent::Settings(PathSegment::Options, settings);
+    }
     // A Secret's file has NULs if it is in UTF-16 without a byte order mark.
     if holds_settings && (is_placeholder || text.contains('\0')) {
         return ValueContent::Unparsed;

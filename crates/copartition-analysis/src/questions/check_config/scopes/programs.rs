@@ -42,6 +42,11 @@ pub(super) struct SettingUsage {
 const COMPOSE_SERVICE_FIELDS: [&str; 7] =
     ["build", "command", "entrypoint", "env_file", "environment", "extends", "image"];
 
+/// The top-level fields of a Compose file, by which one without its own services is recognized.
+const COMPOSE_SECTIONS: [&str; 9] = [
+    "configs", "include", "models", "name", "networks", "secrets", "services", "version", "volumes",
+];
+
 /// The length of a Compose service's root: the document, `services`, and the service's name.
 const COMPOSE_ROOT_LENGTH: usize = 3;
 
@@ -250,14 +255,15 @@ impl<'a> KubernetesResource<'a> {
 
 impl<'a> FileStructure<'a> {
     fn detect(file: &'a [FileSetting]) -> Self {
-        let names_file = |value: &str| value.ends_with(".yml") || value.ends_with(".yaml");
-        let is_compose = file.iter().any(|setting| match top_level_name(&setting.path) {
-            "services" => {
-                COMPOSE_SERVICE_FIELDS.contains(&name_at(&setting.path, COMPOSE_ROOT_LENGTH))
-            }
-            "include" => setting.value_text().is_some_and(names_file),
-            _ => false,
+        let has_service = file.iter().any(|setting| {
+            top_level_name(&setting.path) == "services"
+                && COMPOSE_SERVICE_FIELDS.contains(&name_at(&setting.path, COMPOSE_ROOT_LENGTH))
         });
+        let sections = || file.iter().map(|setting| top_level_name(&setting.path));
+        let is_compose = has_service
+            || (sections().any(|name| name == "include")
+                && sections()
+                    .all(|name| COMPOSE_SECTIONS.contains(&name) || name.starts_with("x-")));
         let resources =
             file.iter().filter_map(|setting| KubernetesResource::from_kind_field(setting, file));
         Self { file, is_compose, resources: resources.collect() }
