@@ -130,7 +130,7 @@ fn the_assignor_decides_what_equal_and_different_members_prove() -> TestResult {
 fn a_group_without_a_known_assignment_never_passes_and_hides_no_fault() -> TestResult {
     let together = stable_group("range", &["aab", "aab"]);
     let mut groups = vec![
-        (stable_group("range", &["aab", "a--"]), "has 2 partitions of payments"),
+        (stable_group("range", &["aab", "a--"]), "has partition 1 and 1 more of payments"),
         (stable_group("range", &["aab"]), "does not read payments"),
         (stable_group("range", &["aa-", "aa-"]), "has partition 2 of orders"),
         (stable_group("range", &["aab", "a-b"]), "has partition 1 of payments"),
@@ -228,6 +228,19 @@ fn a_rebalancing_group_still_shows_its_members() -> TestResult {
         let find = find_with_group("user-3,5,2\n", &group)?;
         assert_eq!(find.status(), Status::Unknown);
         assert!(report_text(&find).contains(shown), "{}", report_text(&find));
+    }
+    Ok(())
+}
+
+#[test]
+fn a_restart_is_not_enough_for_static_members() -> TestResult {
+    for instance_id in [None, Some(String::from("pod"))] {
+        let mut group = stable_group("range", &["aab", "ab-"]);
+        for (member, _) in &mut group.members {
+            member.instance_id.clone_from(&instance_id);
+        }
+        let text = report_text(&compare_copartitioned(&group)?);
+        assert_eq!(text.contains("until its session times out"), instance_id.is_some(), "{text}");
     }
     Ok(())
 }

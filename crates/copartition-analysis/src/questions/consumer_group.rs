@@ -102,10 +102,27 @@ impl GroupDescription {
     /// Says that `partitions`, of which there is at least one, have no member.
     pub(super) fn describe_unassigned(&self, topic: &str, partitions: &[u32]) -> String {
         let subject = match partitions {
-            [only] => format!("partition {only}"),
-            _ => format!("{} partitions", partitions.len()),
+            [first, _, ..] => format!("partition {first} and {} more", partitions.len() - 1),
+            _ => format!("partition {}", partitions.first().unwrap_or(&0)),
         };
         format!("no member of the group {} has {subject} of {topic} now", self.name)
+    }
+
+    /// Says what to do about partitions that a stable group has not assigned. That can be temporary,
+    /// because a cooperative rebalance has two rounds, and the group is stable between them.
+    pub(super) fn advise_on_unassigned(&self) -> String {
+        let mut advice = String::from(
+            "if that lasts, restart the consumers, which may have missed added partitions",
+        );
+        if self.has_static_member() {
+            // A static member that comes back in time gets its old partitions without a rebalance.
+            advice += ". Keep a static member stopped until its session times out";
+        }
+        advice
+    }
+
+    pub(super) fn has_static_member(&self) -> bool {
+        self.members.iter().any(|(member, _)| member.instance_id.is_some())
     }
 
     /// Returns why the readers of `topic` are not known, unless the group is stable and reads it.
@@ -136,11 +153,6 @@ impl GroupDescription {
         })
     }
 }
-
-/// What to do about partitions that a stable group has not assigned. That can be temporary, because
-/// a cooperative rebalance has two rounds, and the group is stable between them.
-pub(super) const UNASSIGNED_FIX: &str =
-    "if that lasts, restart the consumers, which may have missed added partitions";
 
 impl GroupMember {
     /// Names the member and its host. With `needs_member_id`, its client id does not identify it.

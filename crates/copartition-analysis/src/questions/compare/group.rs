@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::{Compared, ComparedTopic};
 use crate::answer::{AnalysisResult, CsvTable, RowSink};
 use crate::key::KeyDisplay;
-use crate::questions::consumer_group::{GroupDescription, GroupMember, GroupState, UNASSIGNED_FIX};
+use crate::questions::consumer_group::{GroupDescription, GroupMember, GroupState};
 use crate::report::{InputContext, Report, Severity};
 use crate::status::Status;
 
@@ -242,7 +242,10 @@ fn compare_members(
         let unassigned: Vec<u32> = (0..count).filter(|it| !members.contains_key(it)).collect();
         if !unassigned.is_empty() {
             let problem = group.describe_unassigned(name, &unassigned);
-            return MemberComparison { fix: Some(UNASSIGNED_FIX.into()), ..undecided(&problem) };
+            return MemberComparison {
+                fix: Some(group.advise_on_unassigned()),
+                ..undecided(&problem)
+            };
         }
         counts.push(count);
     }
@@ -366,7 +369,7 @@ fn describe_other_cause(group: &GroupDescription) -> String {
              old Sarama, or franz-go with racks: see {MANUAL_PAGE}"
         );
     }
-    if group.members.iter().any(|(member, _)| member.instance_id.is_some()) {
+    if group.has_static_member() {
         return format!(
             ". If they all do, static members may have kept the partitions of an earlier assignor: \
              see {MANUAL_PAGE}"

@@ -4,7 +4,7 @@
 use serde::Serialize;
 
 use super::Find;
-use crate::questions::consumer_group::{GroupDescription, GroupMember, GroupState, UNASSIGNED_FIX};
+use crate::questions::consumer_group::{GroupDescription, GroupMember, GroupState};
 use crate::report::{Report, TableColumn, TableRow, format_optional_number};
 
 /// The most members that are named if none of them has the key's partition.
@@ -103,7 +103,7 @@ impl Find {
             None if unassigned.is_empty() => None,
             None => {
                 let problem = group.describe_unassigned(&self.topic, &unassigned);
-                Some(format!("{problem}; {UNASSIGNED_FIX}"))
+                Some(format!("{problem}; {}", group.advise_on_unassigned()))
             }
         };
         self.group = Some(KeyGroup {
