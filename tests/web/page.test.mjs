@@ -355,7 +355,7 @@ test('the plan uses the records exactly if the section above accepts them', asyn
     ['', `${javaPairs()}\nuser-10,`, false],
     ['', letter, false],
     ['LETTER', letter, false],
-    ['purchases.ndjson', `${javaPairs()}\n`, true],
+    ['purchases.txt', `${javaPairs()}\n`, true],
   ]) {
     await (name ? chooseFile(page, csvFile(name, text)) : paste(page, text))
     await fill(page, { 'topic-partitions': 50 })

@@ -4,9 +4,10 @@
 use std::sync::OnceLock;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use jiff::SignedDuration;
+use jiff::Timestamp;
 use jiff::civil::{self, DateTime};
 use jiff::fmt::temporal::Pieces;
+use jiff::tz::Offset;
 
 use super::parse_unsigned;
 use crate::error::Error;
@@ -166,11 +167,17 @@ pub fn parse_timestamp(text: &str) -> Result<i64, Error> {
 /// Formats milliseconds since 1970 as an RFC 3339 time in UTC. A client can send any 64 bits as a
 /// timestamp, so a value outside the years -9999 to 9999 is printed as an integer.
 pub fn format_timestamp(milliseconds: i64) -> String {
-    let Ok(time) = EPOCH.checked_add(SignedDuration::from_millis(milliseconds)) else {
+    // jiff's `Timestamp` reaches the ends of that range only with the largest offsets. Its civil
+    // arithmetic and its own formats would add 15 kB to the web page.
+    let offset = if milliseconds < 0 { Offset::MIN } else { Offset::MAX };
+    let shifted = milliseconds - i64::from(offset.seconds()) * 1000;
+    let Ok(time) = Timestamp::from_millisecond(shifted).map(|time| offset.to_datetime(time)) else {
         return milliseconds.to_string();
     };
-    // jiff's own format gives a negative year six digits.
-    format!("{:04}-{:02}-{:02}T{:.3}Z", time.year(), time.month(), time.day(), time.time())
+    let (year, month, day) = (time.year(), time.month(), time.day());
+    let (hour, minute, second) = (time.hour(), time.minute(), time.second());
+    let millis = time.millisecond();
+    format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{millis:03}Z")
 }
 
 /// Parses an RFC 3339 time whose time of day, seconds or offset may be omitted. The shape is checked

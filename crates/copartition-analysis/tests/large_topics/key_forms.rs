@@ -390,7 +390,11 @@ fn unrelated_forms_and_random_bytes_pass_although_their_keys_do_not_fit() -> Tes
     let random_long: Serializer = |id| LONG(id.wrapping_mul(0x9e37_79b9_7f4a_7c15));
     let far_long: Serializer = |id| LONG(id + 5 * FIRST_ID);
     // PHP escapes each slash, so these keys look like keys without escapes once they are decoded.
-    let php: Serializer = |id| format!(r#""{}{id}""#, ["+", "z", r"\/"][id as usize % 3]).into();
+    let php: Serializer = |id| match id % 3 {
+        0 => format!(r#""+{id}""#).into(),
+        1 => format!(r#""z{id}""#).into(),
+        _ => format!(r#""\/{id}""#).into(),
+    };
     for forms in [
         [TEXT, UUID],
         [TEXT, far_long],
