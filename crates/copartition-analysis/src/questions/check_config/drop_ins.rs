@@ -25,11 +25,11 @@ fn installs(client: &str, setting: &Setting<'_>, partitioner: &'static Partition
 }
 
 /// Returns whether `setting` installs a drop-in, or is another line (such as an import) of a
-/// drop-in that one of `all_settings` installs.
+/// drop-in. `has_drop_in` says whether any of the producer's settings installs one.
 pub(super) fn is_drop_in_line(
     client: &str,
     setting: &Setting<'_>,
-    all_settings: &[Setting<'_>],
+    has_drop_in: impl FnOnce() -> bool,
 ) -> bool {
     // The lines that do not name the partitioner are the same for all partitioners, so the snippets
     // of any one partitioner contain them.
@@ -42,7 +42,7 @@ pub(super) fn is_drop_in_line(
         .iter()
         .flat_map(|snippet| snippet.imports.lines().chain(snippet.code.lines()))
         .any(|line| setting.is_written_as(line));
-    is_snippet_line && all_settings.iter().any(|other| find_installed(client, other).is_some())
+    is_snippet_line && has_drop_in()
 }
 
 /// Returns whether `setting` is all of `code`, or the line of it that names `partitioner` in

@@ -20,7 +20,7 @@ pub struct FileSetting {
 }
 
 /// One segment of the path to a setting.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum PathSegment {
     /// The document with this number, counted from 1. A YAML file can contain several documents.
     Document(usize),
@@ -76,7 +76,7 @@ impl FileSetting {
 
     /// Returns the value of the first of `settings` whose path is `parent` followed by `names`.
     pub fn find_value<'a>(
-        settings: &'a [Self],
+        settings: impl IntoIterator<Item = &'a Self>,
         parent: &[PathSegment],
         names: &[&str],
     ) -> Option<&'a str> {
@@ -84,7 +84,7 @@ impl FileSetting {
             relative_path.iter().map(PathSegment::name).eq(names.iter().copied().map(Some))
         };
         settings
-            .iter()
+            .into_iter()
             .find(|setting| setting.path.strip_prefix(parent).is_some_and(matches_names))?
             .value_text()
     }
@@ -139,5 +139,27 @@ fn remove_password(name: &str) -> String {
         Some((user, _)) => format!("{scheme}{user}@{host}"),
         None if scheme.is_empty() => name.into(),
         None => format!("{scheme}{host}"),
+    }
+}
+
+/// The settings of a file, sorted by their paths, so that those under one path are found quickly.
+pub(super) struct SettingIndex<'a>(Vec<&'a FileSetting>);
+
+impl<'a> SettingIndex<'a> {
+    pub(super) fn new(file: &'a [FileSetting]) -> Self {
+        let mut sorted: Vec<_> = file.iter().collect();
+        sorted.sort_by_key(|setting| &setting.path);
+        Self(sorted)
+    }
+
+    /// Returns the settings whose paths start with `parent`.
+    pub(super) fn under(&self, parent: &[PathSegment]) -> impl Iterator<Item = &'a FileSetting> {
+        let start = self.0.partition_point(|setting| setting.path.as_slice() < parent);
+        self.0.iter().skip(start).copied().take_while(move |it| it.path.starts_with(parent))
+    }
+
+    /// Returns the value of the setting whose path is `parent` followed by `names`.
+    pub(super) fn find_value(&self, parent: &[PathSegment], names: &[&str]) -> Option<&'a str> {
+        FileSetting::find_value(self.under(parent), parent, names)
     }
 }

@@ -104,11 +104,8 @@ impl ClientConfig<'_> {
     /// Assesses a reference to another source. Returns `None` if that source cannot override the
     /// partitioner that is selected here.
     fn assess_reference(&self, reference: Reference) -> Option<Assessment> {
-        let is_final = |setting: &&Setting<'_>| {
-            setting.reference().is_none()
-                && (setting.is_argument() || !reference.overrides_own_settings())
-        };
-        if self.settings.iter().filter(is_final).any(|it| self.find_choice(it).is_some()) {
+        let own = self.summarize_choices();
+        if own.has_argument || (own.has_choice && !reference.overrides_own_settings()) {
             return None;
         }
         let text = format!(
@@ -139,8 +136,7 @@ impl ClientConfig<'_> {
     fn assess_partitioner_variable(&self) -> Assessment {
         const EXAMPLE: &str = "partitioner=murmur2_random";
 
-        let mut arguments = self.settings.iter().filter(|setting| setting.is_argument());
-        if arguments.any(|argument| self.find_choice(argument).is_some()) {
+        if self.summarize_choices().has_argument {
             return Assessment::new(Effect::Used, "an argument overrides it");
         }
 
@@ -156,7 +152,8 @@ impl ClientConfig<'_> {
 
     /// Returns whether `setting` installs or configures one of copartition's own partitioners.
     fn configures_copartition(&self, setting: &Setting<'_>) -> bool {
-        if drop_ins::is_drop_in_line(self.client, setting, &self.settings) {
+        if drop_ins::is_drop_in_line(self.client, setting, || self.summarize_choices().has_drop_in)
+        {
             return true;
         }
         self.is_or_wraps("java")

@@ -8,7 +8,7 @@ use super::super::facts::Selection;
 use super::super::result::Effect;
 use super::super::setting::{Setting, format_unset};
 use super::super::{drop_ins, java_class};
-use super::ClientConfig;
+use super::{ChoiceSummary, ClientConfig};
 
 impl ClientConfig<'_> {
     /// Finds the first setting that selects a partitioner, or tries to and is wrong. Returns the
@@ -37,7 +37,21 @@ impl ClientConfig<'_> {
 
     /// Returns whether any setting selects a partitioner.
     pub(in super::super) fn has_partitioner_choice(&self) -> bool {
-        self.settings.iter().any(|setting| self.find_choice(setting).is_some())
+        self.summarize_choices().has_choice
+    }
+
+    pub(super) fn summarize_choices(&self) -> &ChoiceSummary {
+        self.choice_summary.get_or_init(|| {
+            let mut summary = ChoiceSummary::default();
+            for setting in self.settings.iter().filter(|setting| setting.reference().is_none()) {
+                if self.find_choice(setting).is_some() {
+                    summary.has_choice = true;
+                    summary.has_argument |= setting.is_argument();
+                    summary.has_drop_in |= drop_ins::find_installed(self.client, setting).is_some();
+                }
+            }
+            summary
+        })
     }
 
     /// Returns the partitioner that `setting` selects, or `None` if it selects none.

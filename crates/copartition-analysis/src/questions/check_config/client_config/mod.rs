@@ -10,6 +10,8 @@
 mod assessing;
 mod choosing;
 
+use std::cell::OnceCell;
+
 use copartition::setting::Value;
 use copartition::version::is_within;
 use copartition::{
@@ -43,6 +45,17 @@ pub(super) struct ClientConfig<'a> {
     /// Whether the requested version is so new that the tables do not describe it.
     is_unknown_version: bool,
     settings: Vec<Setting<'a>>,
+    /// What the settings select. It is found only once, because each of them can depend on it.
+    choice_summary: OnceCell<ChoiceSummary>,
+}
+
+/// Which kinds of settings of a producer select a partitioner.
+#[derive(Default)]
+struct ChoiceSummary {
+    has_choice: bool,
+    has_argument: bool,
+    /// Whether a setting installs one of copartition's own partitioners with a line of code.
+    has_drop_in: bool,
 }
 
 /// The combined effect of one producer's settings.
@@ -87,12 +100,13 @@ impl<'a> ClientConfig<'a> {
                 .and_then(VersionNote::why_settings_are_unknown)
                 .is_some(),
             settings: Vec::new(),
+            choice_summary: OnceCell::new(),
         })
     }
 
     /// Returns a configuration of the same client and version with `settings`.
     pub(super) const fn with_settings(&self, settings: Vec<Setting<'a>>) -> Self {
-        Self { settings, ..*self }
+        Self { settings, choice_summary: OnceCell::new(), ..*self }
     }
 
     /// Returns whether the client accepts the properties of Java's producer or of librdkafka.

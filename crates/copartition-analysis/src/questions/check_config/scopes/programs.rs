@@ -5,7 +5,9 @@
 //! other file describes a single program. A program is identified by its **root**, which is the
 //! path that all its settings start with, such as `services.orders`.
 
-use super::super::file_setting::{FileSetting, PathSegment};
+use std::collections::BTreeMap;
+
+use super::super::file_setting::{FileSetting, PathSegment, SettingIndex};
 use super::super::reference::Reference;
 
 /// A program, and the settings that it receives.
@@ -89,10 +91,12 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<SettingU
     let structure = FileStructure::detect(file);
 
     let mut programs: Vec<RootedProgram<'_>> = Vec::new();
+    let mut positions = BTreeMap::new();
     let mut usages = Vec::new();
     for (index, setting) in file.iter().enumerate() {
         let (root, is_service) = structure.find_root(&setting.path);
-        if let Some(known) = programs.iter_mut().find(|known| known.root == root) {
+        let position = *positions.entry(root).or_insert(programs.len());
+        if let Some(known) = programs.get_mut(position) {
             known.program.setting_indexes.push(index);
         } else {
             let program = structure.new_program(root, is_service, index);
@@ -102,7 +106,7 @@ pub(super) fn find_programs(file: &[FileSetting]) -> (Vec<Program>, Vec<SettingU
     }
 
     resolve_references(&structure, &mut programs, &mut usages);
-    rule_out_unrelated_services(file, &mut programs, &usages);
+    rule_out_unrelated_services(&structure, &mut programs, &usages);
     (programs.into_iter().map(|rooted| rooted.program).collect(), usages)
 }
 
@@ -166,7 +170,7 @@ fn resolve_references<'a>(
 /// settings in another source, or if it runs the same image, and so the same code, as such a
 /// service.
 fn rule_out_unrelated_services(
-    file: &[FileSetting],
+    FileStructure { file, index, .. }: &FileStructure<'_>,
     programs: &mut [RootedProgram<'_>],
     usages: &[SettingUsage],
 ) {
@@ -177,7 +181,7 @@ fn rule_out_unrelated_services(
         })
     };
     let find_image = |root: &[PathSegment]| {
-        ["image", "build"].iter().find_map(|field| FileSetting::find_value(file, root, &[field]))
+        ["image", "build"].iter().find_map(|field| index.find_value(root, &[field]))
     };
 
     let client_images: Vec<_> = programs
@@ -218,8 +222,10 @@ pub(super) fn to_safe_label(value: &str) -> &str {
 /// The overall structure of a file: Compose services, Kubernetes resources, or neither.
 struct FileStructure<'a> {
     file: &'a [FileSetting],
+    index: SettingIndex<'a>,
     is_compose: bool,
-    resources: Vec<KubernetesResource<'a>>,
+    /// The resources, by their roots.
+    resources: BTreeMap<&'a [PathSegment], KubernetesResource<'a>>,
 }
 
 /// A Kubernetes resource, such as a Deployment or a ConfigMap.
@@ -234,7 +240,7 @@ impl<'a> KubernetesResource<'a> {
     ///
     /// A resource is an entire document, or an item of a top-level list. It must also have a
     /// `metadata.name` or an `apiVersion`.
-    fn from_kind_field(setting: &'a FileSetting, file: &'a [FileSetting]) -> Option<Self> {
+    fn from_kind_field(setting: &'a FileSetting, index: &SettingIndex<'a>) -> Option<Self> {
         let (last, root) = setting.path.split_last()?;
         let is_top_level = matches!(
             root,
@@ -245,8 +251,8 @@ impl<'a> KubernetesResource<'a> {
         }
 
         let kind = setting.value_text()?;
-        let name = FileSetting::find_value(file, root, &["metadata", "name"]);
-        if name.is_none() && FileSetting::find_value(file, root, &["apiVersion"]).is_none() {
+        let name = index.find_value(root, &["metadata", "name"]);
+        if name.is_none() && index.find_value(root, &["apiVersion"]).is_none() {
             return None;
         }
         Some(Self { root, kind, name: name.unwrap_or_default() })
@@ -264,15 +270,18 @@ impl<'a> FileStructure<'a> {
             || (sections().any(|name| name == "include")
                 && sections()
                     .all(|name| COMPOSE_SECTIONS.contains(&name) || name.starts_with("x-")));
-        let resources =
-            file.iter().filter_map(|setting| KubernetesResource::from_kind_field(setting, file));
-        Self { file, is_compose, resources: resources.collect() }
+        let index = SettingIndex::new(file);
+        let resources = file
+            .iter()
+            .filter_map(|setting| KubernetesResource::from_kind_field(setting, &index))
+            .map(|resource| (resource.root, resource))
+            .collect();
+        Self { file, index, is_compose, resources }
     }
 
     /// Returns the innermost Kubernetes resource that contains `path`.
     fn find_resource(&self, path: &[PathSegment]) -> Option<&KubernetesResource<'a>> {
-        let enclosing = self.resources.iter().filter(|resource| path.starts_with(resource.root));
-        enclosing.max_by_key(|resource| resource.root.len())
+        (1..=path.len()).rev().find_map(|length| self.resources.get(path.get(..length)?))
     }
 
     /// Returns the root of the resource that `reference` names. Only the end of the kind must
@@ -281,7 +290,7 @@ impl<'a> FileStructure<'a> {
         let is_target = |resource: &&KubernetesResource<'_>| {
             resource.name == reference.name && resource.kind.ends_with(reference.kind)
         };
-        self.resources.iter().find(is_target).map(|resource| resource.root)
+        self.resources.values().find(is_target).map(|resource| resource.root)
     }
 
     /// Returns the root of the program that contains `path`, and whether that program is a service.
@@ -319,7 +328,7 @@ impl<'a> FileStructure<'a> {
         });
         let service_name = match root.last() {
             Some(PathSegment::Item(index)) if is_service => {
-                match FileSetting::find_value(self.file, root, &["name"]) {
+                match self.index.find_value(root, &["name"]) {
                     Some(name) => Some(format!("container {}", to_safe_label(name))),
                     None => Some(format!("container {index}")),
                 }
@@ -335,7 +344,7 @@ impl<'a> FileStructure<'a> {
     /// Returns the image of the program at `root` without its registry, tag and digest: `kafka` for
     /// `apache/kafka:4`. The name is empty if the program has no image.
     fn find_image_name(&self, root: &[PathSegment]) -> &'a str {
-        let image = FileSetting::find_value(self.file, root, &["image"]).unwrap_or_default();
+        let image = self.index.find_value(root, &["image"]).unwrap_or_default();
         let name_and_tag = image.rsplit('/').next().unwrap_or_default();
         name_and_tag.split([':', '@']).next().unwrap_or_default()
     }
@@ -346,7 +355,7 @@ impl<'a> FileStructure<'a> {
     /// producer, which sends keys only with `parse.key`.
     fn only_creates_topics(&self, root: &[PathSegment]) -> bool {
         let mentions = |word: &str| {
-            self.file.iter().filter(|setting| setting.path.starts_with(root)).any(|setting| {
+            self.index.under(root).any(|setting| {
                 let name = setting.path.last().and_then(PathSegment::name);
                 name.into_iter().chain(setting.value_text()).any(|text| text.contains(word))
             })
