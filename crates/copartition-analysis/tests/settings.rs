@@ -22,7 +22,8 @@ fn every_client_is_told_what_works_and_what_moves() -> TestResult {
                 .iter()
                 .any(|remedy| html.contains(remedy));
             assert!(has_remedy || !needs_change, "{name} like {like}: {html}");
-            assert_eq!(html.contains("can move nearly every key"), needs_change, "{name}: {html}");
+            let moves_keys = needs_change && !report.headline().starts_with("keys already go");
+            assert_eq!(html.contains("can move nearly every key"), moves_keys, "{name}: {html}");
             reports += 1;
         }
     }

@@ -151,7 +151,7 @@ fn a_plan_takes_numbers_as_the_bytes_that_their_partitions_show() {
     let request = json!({ "plan-topic": { "to": 24, "topic": topic } });
     let plan = &send_request(&request, pairs.collect::<String>().as_bytes())["answer"];
     assert_eq!((&plan["passed"], &plan["moved_keys"]), (&json!(true), &json!(15)), "{plan}");
-    assert_eq!(plan["moved"][0]["key"], "1000");
+    assert_eq!(plan["moved"][0]["key_hex"], format!("{:016x}", 1000));
 }
 
 #[test]

@@ -60,7 +60,7 @@ def test_healthy_topics_are_known_to_be_healthy(shop, scanned):
         if it["topic"] in perhaps_undecided:
             assert it["state"] in ("healthy", "undecided"), it
         elif "-subscription-" in it["topic"]:
-            # Streams also deletes what it has read of a foreign-key join's topics, after 30 seconds.
+            # Streams also deletes what it has read of a foreign-key join's topics.
             assert it["finding"] in ("consistent", "empty"), it
         else:
             assert it["finding"] == (FAULTS | others).get(it["topic"], "consistent"), it
