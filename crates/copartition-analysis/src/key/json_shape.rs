@@ -11,6 +11,8 @@ use std::cmp::Ordering;
 
 use crate::digest::digest;
 
+const FNV_PRIME: u64 = 0x0100_0000_01b3;
+
 /// Returns a digest of a JSON text's shape.
 ///
 /// `{"id":1}` and `{"id":22}` have the same digest. `{"id": 1}` and `{"id":"1"}` each have another.
@@ -55,9 +57,14 @@ pub(super) fn shape_digest(json: &[u8]) -> u64 {
     mix_byte(state, has_escapes.into())
 }
 
+/// Returns whether two results of [`shape_digest`] differ only in whether there are escapes. That
+/// flag is mixed in last, where it changes the state by one before the multiplication.
+pub(crate) fn shapes_differ_only_in_escapes(one: u64, other: u64) -> bool {
+    [one.wrapping_sub(other), other.wrapping_sub(one)].contains(&FNV_PRIME)
+}
+
 /// Performs one step of the FNV-1a hash.
 fn mix_byte(state: u64, byte: u8) -> u64 {
-    const FNV_PRIME: u64 = 0x0100_0000_01b3;
     (state ^ u64::from(byte)).wrapping_mul(FNV_PRIME)
 }
 

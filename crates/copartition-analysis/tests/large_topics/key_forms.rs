@@ -395,7 +395,13 @@ fn unrelated_forms_and_random_bytes_pass_although_their_keys_do_not_fit() -> Tes
         1 => format!(r#""z{id}""#).into(),
         _ => format!(r#""\/{id}""#).into(),
     };
+    let go: Serializer = |id| match id % 3 {
+        0 => format!(r#"{{"id":"!{id}"}}"#).into(),
+        1 => format!(r#"{{"id":"z{id}"}}"#).into(),
+        _ => format!(r#"{{"id":"\u0026{id}"}}"#).into(),
+    };
     for forms in [
+        [go; 2],
         [TEXT, UUID],
         [TEXT, far_long],
         [TEXT, random_long],

@@ -2,6 +2,7 @@
 //! sampling), so that a few `long` keys are all kept among millions of text keys.
 
 use super::extremes::Extremes;
+use crate::key::json_shape::shapes_differ_only_in_escapes;
 use crate::key::key_form::{MAX_CLASSIFIED_KEY_BYTES, has_replacement_character, is_plain_text};
 use crate::key::spelling::{find_spellings, partial_spellings};
 use crate::key::{KeyBody, KeyForm, PrefixDetection};
@@ -100,9 +101,17 @@ impl StratumSample {
         self.stratum.spellings & partial_spellings() != 0
     }
 
-    /// Returns whether the keys of both samples differ at most in a partial spelling.
+    /// Returns whether the keys of both samples differ at most in JSON escapes. In a string those are
+    /// a partial spelling, and in an object they are a part of its shape.
     pub(crate) fn has_same_serializer(&self, other: &Self) -> bool {
-        self.stratum.has_same_serializer(other.stratum)
+        let mut stratum = self.stratum;
+        if let (KeyBody::Json(shape), KeyBody::Json(other_shape)) =
+            (&mut stratum.form.body, other.stratum.form.body)
+            && shapes_differ_only_in_escapes(*shape, other_shape)
+        {
+            *shape = other_shape;
+        }
+        stratum.has_same_serializer(other.stratum)
     }
 
     /// Returns whether the keys of both samples are serialized alike.
