@@ -1,5 +1,7 @@
 //! Resolves values that a Kubernetes manifest encodes in base64, or refers to with `valueFrom`.
 
+use std::collections::BTreeMap;
+
 use copartition::key::KeyFormat;
 use copartition_analysis::{FileSetting, PathSegment, SettingValue};
 use copartition_login::text_file;
@@ -29,6 +31,7 @@ pub(super) fn resolve_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileS
         }
     }
 
+    let entries = index_entries(&settings);
     let mut resolved = BoundedSettings::default();
     let mut previous_variable = None;
     for setting in &settings {
@@ -38,8 +41,8 @@ pub(super) fn resolve_values(mut settings: Vec<FileSetting>) -> Result<Vec<FileS
         if variable != previous_variable
             && let Some(variable) = variable
         {
-            let value =
-                find_referenced_value(variable, &settings).unwrap_or(SettingValue::External);
+            let value = find_referenced_value(variable, &settings, &entries)
+                .unwrap_or(SettingValue::External);
             resolved.push(FileSetting::new(variable.to_vec(), value))?;
         }
         previous_variable = variable;
@@ -93,25 +96,35 @@ fn decode_value(setting: &FileSetting, settings: &[FileSetting]) -> Option<Setti
     })
 }
 
+/// The value of each entry of a resource, by the resource's kind, its name, and the entry's key.
+type EntryIndex<'a> = BTreeMap<[&'a str; 3], &'a SettingValue>;
+
+fn index_entries(settings: &[FileSetting]) -> EntryIndex<'_> {
+    let (mut entries, mut resources) = (EntryIndex::new(), BTreeMap::new());
+    for setting in settings {
+        let Some(DataEntry { resource_path, key, .. }) = as_data_entry(setting) else { continue };
+        let resource = resources.entry(resource_path).or_insert_with(|| {
+            let name = FileSetting::find_value(settings, resource_path, &["metadata", "name"]);
+            resource_kind(resource_path, settings).zip(name)
+        });
+        if let Some((kind, name)) = *resource {
+            entries.entry([kind, name, key]).or_insert(&setting.value);
+        }
+    }
+    entries
+}
+
 /// Returns the value that a variable takes from a ConfigMap or a Secret in the same file.
 fn find_referenced_value(
     variable: &[PathSegment],
     settings: &[FileSetting],
+    entries: &EntryIndex<'_>,
 ) -> Option<SettingValue> {
     let kinds = [("configMapKeyRef", "ConfigMap"), ("secretKeyRef", "Secret")];
     kinds.into_iter().find_map(|(reference, kind)| {
         let reference_field =
             |name| FileSetting::find_value(settings, variable, &["valueFrom", reference, name]);
         let (name, key) = (reference_field("name")?, reference_field("key")?);
-        let is_referenced = |entry: DataEntry<'_>| {
-            entry.key == key
-                && resource_kind(entry.resource_path, settings) == Some(kind)
-                && FileSetting::find_value(settings, entry.resource_path, &["metadata", "name"])
-                    == Some(name)
-        };
-        settings
-            .iter()
-            .find(|setting| as_data_entry(setting).is_some_and(is_referenced))
-            .map(|setting| setting.value.clone())
+        entries.get(&[kind, name, key]).map(|value| (*value).clone())
     })
 }
