@@ -51,8 +51,8 @@ pub(super) fn ids_in_two_forms_are_counted(scale: Scale) -> TestResult {
     let identified = scale.identify(&topic)?;
     let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
     assert!(found.ids.abs_diff(count) < max_error(scale, count), "{} of {count}", found.ids);
-    // The count is exact if all keys are stored, and are few enough for the index of ids.
-    assert_eq!(found.estimated, identified.record_counts.sampled || scale.keys > 100_000);
+    // The count is exact if all keys are stored.
+    assert_eq!(found.estimated, identified.record_counts.sampled);
     assert!(found.estimated || found.ids == count, "{} of {count}", found.ids);
     assert_eq!(advised_form(&identified).as_deref(), Some("as text in quotes"));
     Ok(())
@@ -65,7 +65,7 @@ pub(super) fn few_ids_without_escapes_are_no_exact_count(scale: Scale) -> TestRe
     let identified = scale.identify(&write_keys(with_accent.chain(without_accent)))?;
 
     let found = identified.ids_in_two_forms.first().ok_or("no duplicate ids")?;
-    assert!(found.estimated);
+    assert_eq!(found.estimated, identified.record_counts.sampled);
     Ok(())
 }
 

@@ -33,7 +33,7 @@ pub(super) fn healthy_topic_passes(scale: Scale) -> TestResult {
     for topic in [&by_time, &by_partition] {
         let identified = scale.identify(topic)?;
         let sentence = format!("matches java (murmur2) for all {} keys", scale.keys);
-        assert!(identified.record_counts.sampled);
+        assert_eq!(identified.record_counts.sampled, scale.exceeds_key_memory());
         assert_eq!(identified.identification.sentence, sentence);
         assert_eq!(identified.status(), Status::Passed);
         assert_eq!(find_part(&identified, JAVA)?.records, scale.keys as u64);

@@ -198,7 +198,7 @@ def test_spread_with_another_count_leads_to_the_load_with_that_count(new_topic):
     assert [plan["fullest_share_before"], plan["fullest_share_after"]] == shares
 
     for subset in ["-o", "-10"], ["--sample-keys", "50%"]:
-        plan = staged.answer(*advised, *subset)
+        plan = staged.answer(*advised, *subset, "-P", "java")
         assert [plan["fullest_share_before"], plan["fullest_share_after"]] == [None, None]
 
 

@@ -43,6 +43,8 @@ CLEANED_AT_ONCE = COMPACT | {
 }
 CLEANED_LATER = CLEANED_AT_ONCE | {"min.compaction.lag.ms": str(10**15)}
 # The tombstone is on partition 0, which `clean` compacts, and the value is on another one.
+# With other options, a first copy reads a sample of the old topic before the topic itself.
+WITHOUT_SAMPLE = ("-P", "java", "--allow", "whole-key")
 MISSED_DELETE = [Record(b"deleted", b"stale", 1), Record(b"deleted", None, 0, START + 1)]
 
 
@@ -151,7 +153,7 @@ def test_the_check_finds_a_delete_that_a_briefly_lowered_setting_has_lost(lab):
 
 
 def after_first_read(monkeypatch, topic, action):
-    """Runs `action` when a copy has read a topic. Without -P, that would be only a sample."""
+    """Runs `action` when a copy has first read a topic. The copy needs `WITHOUT_SAMPLE`."""
     read, actions = reader.read, [action]
 
     def read_and_act(cluster, name, *arguments, **options):
@@ -205,7 +207,7 @@ def test_a_first_copy_beside_a_busy_cleaner_keeps_the_tombstones_that_it_read(la
         clean(lab, old, lambda keys: len(keys[b"busy"]) == len(keys[b"deleted"]) == 1)
 
     after_first_read(monkeypatch, old, replace_and_clean)
-    assert "has grown" in lab.run(old, new, "-P", "java")
+    assert "has grown" in lab.run(old, new, *WITHOUT_SAMPLE)
     lab.run(old, new)
     assert live_values(lab, new) == {b"busy": b"2"}
     assert "PASS" in lab.run(old, new, "--check")
@@ -217,7 +219,7 @@ def test_records_that_are_deleted_after_they_were_read_are_copied(lab, monkeypat
     lab.send(old, [Record(b"a", b"1")], transaction=old).commit_transaction()
     wait_until(lambda: lab.ends(old) == [2])
     after_first_read(monkeypatch, old, lambda: lab.delete_before(old, 0, 1))
-    lab.run(old, new, "-P", "java")
+    lab.run(old, new, *WITHOUT_SAMPLE)
     assert lab.starts(old) == [1] and live_values(lab, new) == {b"a": b"1"}
 
 
