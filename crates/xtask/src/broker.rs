@@ -75,7 +75,7 @@ pub fn test(workspace: &Workspace, all: bool) -> Result<usize> {
     Ok(run_pytest(workspace, &runs, all)? + cli::test_live_topic_units(workspace)?)
 }
 
-/// Runs the `live` suite, and returns how many tests passed. `all` is as for [`test`].
+/// Runs the `live` suite, and returns how many tests passed. `all` is as for [`test()`].
 pub fn test_live(workspace: &Workspace, all: bool) -> Result<usize> {
     let newest = &install_clients(workspace, "kafka-python")?;
     let previous = &install_clients(workspace, "kafka-python@2")?;
