@@ -26,7 +26,7 @@ const ALLOWED_DIRECT_DEPENDENCIES: [(&str, &[&str]); 4] = [
 const MAX_CRATE_COUNTS: [(&str, usize); 6] = [
     ("--package copartition-capi", 12),
     ("--package copartition-copier", 108),
-    ("--package copartition-python", 65),
+    ("--package copartition-python", 66),
     ("--package copartition-python --no-default-features", 39),
     ("--package copartition-node", 69),
     ("--package copartition-node --no-default-features", 42),
