@@ -5,7 +5,7 @@
 %% atom undefined, which brod hashes like any other term. kaffe's `md5` (and Elsa's) is the sum of
 %% the digest's bytes: that sum is written down here from its source, only the digest is run.
 %%
-%% Sequin calls erlang:phash2/2, and picks a random partition for an empty or missing key.
+%% Sequin calls erlang:phash2/2, and picks a random partition for an empty or null key.
 %%
 %% Usage: ask_brod.escript hash | md5 | sequin
 
