@@ -65,7 +65,9 @@ impl Records {
         })?;
 
         let info = source.info();
-        if let Some(field) = info.key_field.filter(|_| info.lacks_key_field) {
+        if info.lacks_key_field
+            && let Some(field) = info.key_field
+        {
             return Err(format!("{}: no record has the key field {field}", self.name).into());
         }
         let coverage = info.coverage();

@@ -142,9 +142,12 @@ impl<'a> KeySet<'a> {
             let is_open = |key: &Vec<u8>| !(are_lookups_final && tracked.contains_key(key));
 
             // Both forms' extremes are tried, because only one of them may sort like its ids.
-            let keys = sample.keys().filter(|_| !is_more_common).chain(sample.extremes.keys());
+            let mut keys: Vec<&[u8]> = sample.extremes.keys().collect();
+            if !is_more_common {
+                keys.extend(sample.keys());
+            }
             let mut derived = Vec::new();
-            for key in keys.filter(|key| !is_lookalike(*key)).map(ParsedKey::new) {
+            for key in keys.into_iter().filter(|key| !is_lookalike(*key)).map(ParsedKey::new) {
                 derived.extend(template.derive(&key).into_iter().filter(resembles).filter(is_open));
                 // A key with a further field cannot be looked up. Only one is assumed, because
                 // several would look like the children of one id.

@@ -77,7 +77,7 @@ impl Find {
             // A commit beyond the end is left over from an earlier topic, or was set by hand.
             let valid_commit = progress
                 .and_then(|it| it.committed_offset.filter(|offset| *offset <= it.end_offset));
-            let last_offset = last_offset.filter(|_| self.has_newest_records);
+            let last_offset = if self.has_newest_records { last_offset } else { None };
             KeyConsumer {
                 partition,
                 member: member.map(|member| member.to_shown(&self.key_display)),
