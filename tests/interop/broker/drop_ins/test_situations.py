@@ -83,7 +83,7 @@ def outcome(request):
 def test_only_the_partition_differs(outcome, situation, name, partitioner):
     fleet, read = outcome[0][situation], outcome[1]
     ours, plain = (name, partitioner), (name, PLAIN)
-    print(fleet.programs[ours].said())
+    print(fleet.programs[ours].said(), "exit status:", fleet.programs[ours].code())
     assert ours not in fleet.waited[situation], "it blocked its caller"
     assert ours not in fleet.hung[situation], "its process did not end well"
     assert fleet.steps[situation]

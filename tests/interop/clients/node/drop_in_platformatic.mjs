@@ -24,6 +24,10 @@ const producer = new Producer({
   ...(transactionalId && { transactionalId, idempotent: true, timeout: 300_000 }),
   ...(own ? {} : { partitioner: copartition.partitioner(...dropInArguments('platformatic')) }),
 })
+// Version 1 forgets a connection that it opens just after the broker has reset the previous one, so
+// `close` leaves it open, and the process never ends. The drop-in opens no connection.
+const connections = []
+producer.on('client:broker:connect', ({ connection }) => connections.push(connection))
 let sender = producer
 await follow({
   async send({ topic, key, partition, value }) {
@@ -36,5 +40,8 @@ await follow({
   begin: async () => (sender = await producer.beginTransaction()),
   commit: () => sender.commit(),
   abort: () => sender.abort(),
-  close: () => producer.close(),
+  async close() {
+    await producer.close()
+    await Promise.all(connections.map((connection) => connection.close()))
+  },
 })
