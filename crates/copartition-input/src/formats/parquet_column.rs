@@ -294,3 +294,23 @@ fn format_decimal(unscaled: i128, scale: u32, text: &mut Vec<u8>) -> Cell<'_> {
     text.insert(text.len() - scale, b'.');
     Cell::Text(text)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn date_outside_the_years_with_four_digits_is_formatted_as_its_number() {
+        for (days, expected) in [
+            (-4_371_588, "-4371588"),
+            (-4_371_587, "-9999-01-01"),
+            (2_932_896, "9999-12-31"),
+            (2_932_897, "2932897"),
+            (i32::MAX.into(), "2147483647"),
+        ] {
+            let mut text = Vec::new();
+            format_date(days, &mut text);
+            assert_eq!(text, expected.as_bytes(), "{days}");
+        }
+    }
+}

@@ -124,9 +124,9 @@ class Shop:
         rule = AclBinding(*topic, "User:*", "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW)
         self.admin.create_acls([rule])[rule].result()
 
-    def deny_group(self, name):
-        group = (ResourceType.GROUP, name, ResourcePatternType.LITERAL)
-        rule = AclBinding(*group, "User:*", "*", AclOperation.ALL, AclPermissionType.DENY)
+    def deny(self, resource_type, name):
+        resource = (resource_type, name, ResourcePatternType.LITERAL)
+        rule = AclBinding(*resource, "User:*", "*", AclOperation.ALL, AclPermissionType.DENY)
         self.admin.create_acls([rule])[rule].result()
 
     def run_streams(self, command, folder):
@@ -184,7 +184,7 @@ class Shop:
         self.send("grown-unique", [f"event-{number}" for number in range(150, 300)])
         self.send("secret", CUSTOMERS)
         self.deny_reading("secret")
-        self.deny_group("secret")
+        self.deny(ResourceType.GROUP, "secret")
 
     def plant_faults(self):
         self.create(*FAULTS, "grown-idle")

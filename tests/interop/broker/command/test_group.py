@@ -14,7 +14,9 @@ from pathlib import Path
 import pytest
 import staged
 from confluent_kafka import Consumer, ConsumerGroupState, Producer, TopicPartition
-from confluent_kafka.admin import AdminClient, NewPartitions
+from confluent_kafka.admin import AdminClient, NewPartitions, ResourceType
+from kafka_broker import Broker
+from shop import PROPERTIES, Shop
 from topic import Topic
 from waiting import wait_until
 
@@ -362,3 +364,17 @@ def test_a_cluster_without_the_topic_of_offsets_is_asked_for_its_groups():
 
         report = unwrapped(Group([topic], {}).find("user-3", exits=3).stdout)
         assert "was not found" in report and "Describe on it" in report
+
+
+def test_the_new_protocol_needs_describe_on_every_topic_of_the_group():
+    with Broker(properties=PROPERTIES) as broker:
+        shop = Shop(broker.bootstrap_servers)
+        shop.create("orders", "hidden", partitions=N)
+        topics = [Topic(shop.servers, name, N) for name in ("orders", "hidden")]
+        topics[0].send(KEYS)
+        with running(topics, NEW_PROTOCOL, NAMES[:1]) as group:
+            group.find("user-3")
+            shop.deny(ResourceType.TOPIC, "hidden")
+            wait_until(lambda: "hidden" not in shop.admin.list_topics().topics)
+            refused = group.find("user-3", exits=2)
+            assert "Describe on every topic of the group" in unwrapped(refused.stderr)

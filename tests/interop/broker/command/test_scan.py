@@ -52,16 +52,13 @@ def test_healthy_topics_are_known_to_be_healthy(shop, scanned):
         "keyless": "no_keys",
         "empty": "empty",
     }
-    # Streams deletes what it has read of the first, and the others have one group or producer.
-    perhaps_undecided = {"shop-product-repartition", "__consumer_offsets", "__transaction_state"}
+    # These have the keys of only one group or producer.
+    perhaps_undecided = {"__consumer_offsets", "__transaction_state"}
     assert {it["topic"] for it in scanned["topics"]} == set(shop.admin.list_topics().topics)
     assert sum(it["topic"].endswith("-changelog") for it in scanned["topics"]) >= 10
     for it in scanned["topics"]:
         if it["topic"] in perhaps_undecided:
             assert it["state"] in ("healthy", "undecided"), it
-        elif "-subscription-" in it["topic"]:
-            # Streams also deletes what it has read of a foreign-key join's topics.
-            assert it["finding"] in ("consistent", "empty"), it
         else:
             assert it["finding"] == (FAULTS | others).get(it["topic"], "consistent"), it
 

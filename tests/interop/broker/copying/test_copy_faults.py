@@ -42,9 +42,9 @@ CLEANED_AT_ONCE = COMPACT | {
     "segment.ms": "1",
 }
 CLEANED_LATER = CLEANED_AT_ONCE | {"min.compaction.lag.ms": str(10**15)}
-# The tombstone is on partition 0, which `clean` compacts, and the value is on another one.
 # With other options, a first copy reads a sample of the old topic before the topic itself.
 WITHOUT_SAMPLE = ("-P", "java", "--allow", "whole-key")
+# The tombstone is on partition 0, which `clean` compacts, and the value is on another one.
 MISSED_DELETE = [Record(b"deleted", b"stale", 1), Record(b"deleted", None, 0, START + 1)]
 
 

@@ -37,6 +37,8 @@ public class StreamsShop {
         settings.put("processing.guarantee", "exactly_once_v2");
         settings.put("producer.transaction.timeout.ms", "120000");
         settings.put("statestore.cache.max.bytes", "0");
+        // Otherwise, a slow run deletes the records of the internal topics before they are scanned.
+        settings.put("repartition.purge.interval.ms", Long.toString(Long.MAX_VALUE));
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put(
