@@ -34,11 +34,12 @@ def cmake_builds_programs(user, *options):
 
 def the_plugin_is_small_and_exports_only_its_own_function(user):
     plugin = user.folder / "libplugin.so"
-    assert ctypes.CDLL(plugin).plugin_partition(b"user-3", ctypes.c_size_t(6)) == 5
     if sys.platform == "linux":
         assert " cop_" not in user.run("nm", "--dynamic", "--defined-only", plugin)
         user.run("strip", plugin)
         assert plugin.stat().st_size < MAX_SIZE_WITH_ONE_CALL
+    # This comes last, because a process crashes if a library that it has loaded is rewritten.
+    assert ctypes.CDLL(plugin).plugin_partition(b"user-3", ctypes.c_size_t(6)) == 5
 
 
 def links_beside_another_rust_library(user, static):
