@@ -128,6 +128,7 @@ impl<'a> KeySet<'a> {
         let tracked = self.observed.tracked_sample();
         let lookups = sample.keys().count() as f64 * tracked.rate();
         let is_lookalike = |key| self.other_templates(sample).any(|other| other.has_lookalike(key));
+        let own_template = self.templates.iter().find(|it| it.sample.has_same_stratum(sample));
 
         let mut guesses = Vec::new();
         for template in self.other_templates(sample) {
@@ -154,6 +155,11 @@ impl<'a> KeySet<'a> {
                 if !is_more_common && !is_one_serializer {
                     guesses.extend(template.add_field(&key).into_iter().find(resembles));
                 }
+            }
+            if is_more_common && let Some(own) = own_template {
+                // Some random keys have a rare form by chance, so a counterpart in that form is
+                // only another random key.
+                derived.retain(|key| !own.has_lookalike(key));
             }
             // One key shows that the ranges overlap, but the search may need several matches.
             if derived.iter().any(|key| template.sample.extremes.enclose(key)) {

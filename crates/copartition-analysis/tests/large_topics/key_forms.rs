@@ -418,6 +418,17 @@ fn unrelated_forms_and_random_bytes_pass_although_their_keys_do_not_fit() -> Tes
 }
 
 #[test]
+fn random_bytes_pass_if_the_largest_key_is_a_valid_uuid() -> TestResult {
+    // About one random key in eight is a valid UUID in .NET's byte order.
+    let largest = 0xffff_e922_2732_29cb_af9f_8c1c_5daa_0bb7_u128.to_be_bytes().to_vec();
+    let mut rng = new_rng();
+    let random_key = |_| rng.u128(..u128::MAX / 100 * 99).to_be_bytes().to_vec();
+    let topic = write_keys((0..6000).map(random_key).chain([largest]));
+    assert_eq!(statuses(SMALL, &topic)?, [Status::Passed; 3]);
+    Ok(())
+}
+
+#[test]
 fn each_doubt_about_many_schemas_names_a_step_that_ends_it() -> TestResult {
     let with_schemas = |schemas: u64| {
         write_keys((0..6000).map(|index| avro(1 + (index % schemas) as u32, FIRST_ID + index)))

@@ -1,7 +1,7 @@
 //! Finds entities that are written in two key forms, such as the text `42` and the `long` 42.
 //!
 //! Nearly every topic has a single form, and then no key is decoded. With several forms, every key
-//! goes into an [`EntityIndex`], and is looked up there.
+//! is looked up in an [`EntityIndex`] of the others.
 //!
 //! An *entity* is the thing that a key identifies, such as customer 42. A *group* (`FormGroup`) is
 //! the keys of one topic that are serialized in the same way.
@@ -29,10 +29,10 @@ pub(super) fn find_form_duplicates(
     let group_indexes: HashMap<(usize, KeyForm), usize> =
         groups.iter().map(|group| (group.topic_index, group.form)).zip(0..).collect();
 
-    let index =
-        EntityIndex::new(&mut groups, number_ranges, grouped_keys(&classifiers, &group_indexes));
+    let all_keys = || grouped_keys(&classifiers, &group_indexes);
+    let index = EntityIndex::new(&mut groups, number_ranges, all_keys);
     let mut matches_by_pair = MatchesByPair::new();
-    for key in grouped_keys(&classifiers, &group_indexes) {
+    for key in all_keys() {
         index.look_up(&groups, key, &mut matches_by_pair);
     }
 
@@ -107,7 +107,7 @@ pub(super) fn has_unchecked_schemas(topic: &KeySet<'_>) -> bool {
 /// Returns one group per topic and form, the smallest first, or `None` if there is only one form.
 /// Only the [`MAX_GROUPS`] largest groups are kept.
 ///
-/// `EntityIndex::look_up` relies on this order. It can find a match from both keys, and counts it
+/// [`EntityIndex`] relies on this order. It can find a match from both keys, and counts it
 /// only when the indexed key has the lower group index: the smaller group.
 fn build_groups(classifiers: &[FormClassifier<'_>]) -> Option<Vec<FormGroup>> {
     let mut key_counts: HashMap<(usize, KeyForm), usize> = HashMap::new();

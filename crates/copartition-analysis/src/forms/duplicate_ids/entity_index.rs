@@ -9,6 +9,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use hashbrown::HashSet;
+
 use super::group::{FormGroup, ObservedKey};
 use super::matches::MatchCounter;
 use crate::forms::number_ranges::{NumberRanges, are_numbers};
@@ -54,7 +56,7 @@ impl GroupPair {
 /// The matches that the lookups have found so far.
 pub(super) type MatchesByPair = BTreeMap<GroupPair, MatchCounter>;
 
-/// The keys of all groups, searchable by the entities that they may name.
+/// The keys that a lookup may match, searchable by the entities that they may name.
 pub(super) struct EntityIndex<'a> {
     keys: Vec<GroupedKey<'a>>,
     /// Each entity with the index of its key in `keys`, sorted by the entity's digest.
@@ -74,30 +76,59 @@ struct DecodedKey<'a> {
 }
 
 impl<'a> EntityIndex<'a> {
-    /// Indexes `all_keys`. In the same pass, adds every key's records to its group.
-    pub(super) fn new(
+    /// Indexes the keys that `all_keys` returns, and adds every key's records to its group.
+    ///
+    /// The last group is the largest. Its direct matches are found from its own keys, so it needs
+    /// an entry only where another group's key may have added a field.
+    pub(super) fn new<Keys: Iterator<Item = GroupedKey<'a>>>(
         groups: &mut [FormGroup],
         number_ranges: &'a [NumberRanges],
-        all_keys: impl Iterator<Item = GroupedKey<'a>>,
+        all_keys: impl Fn() -> Keys,
     ) -> Self {
+        let largest_group = groups.len().saturating_sub(1);
         let mut keys = Vec::new();
-        let mut entities = Vec::new();
         let mut payload_lengths = BTreeSet::new();
-        for GroupedKey { group_index, key } in all_keys {
+        for GroupedKey { group_index, key } in all_keys() {
             let Some(group) = groups.get_mut(group_index) else { continue };
             group.add_records(key);
-
-            // No payload lengths are passed, because only lookups try to remove an added field.
-            let candidates = decode_key(key.bytes, group, number_ranges, &[]);
-            entities.extend(candidates.current.into_iter().map(|entity| (entity, keys.len())));
-            keys.push(GroupedKey { group_index, key });
             if group.form.schema_prefix.is_some() {
                 payload_lengths.insert(group.form.payload(key.bytes).len());
+            }
+            if group_index != largest_group {
+                keys.push(GroupedKey { group_index, key });
+            }
+        }
+        let payload_lengths: Vec<_> =
+            payload_lengths.into_iter().take(MAX_PAYLOAD_LENGTHS).collect();
+
+        let decode = |GroupedKey { group_index, key }: GroupedKey<'_>, lengths: &[usize]| {
+            let decode_in = |group| decode_key(key.bytes, group, number_ranges, lengths);
+            groups.get(group_index).map(decode_in).unwrap_or_default()
+        };
+        let mut entities = Vec::new();
+        let mut needed_digests = HashSet::new();
+        for (index, key) in keys.iter().enumerate() {
+            let EntityCandidates { current, before_added_field, .. } =
+                decode(*key, &payload_lengths);
+            if !before_added_field.is_empty() {
+                // A direct match is needed too, because it rules out one with an added field.
+                let shorter = before_added_field.iter().map(|(_, entity)| entity);
+                needed_digests.extend(current.iter().chain(shorter).map(|entity| entity.digest));
+            }
+            entities.extend(current.into_iter().map(|entity| (entity, index)));
+        }
+
+        if !needed_digests.is_empty() {
+            for key in all_keys().filter(|key| key.group_index == largest_group) {
+                let EntityCandidates { current, .. } = decode(key, &[]);
+                if current.iter().any(|entity| needed_digests.contains(&entity.digest)) {
+                    entities.extend(current.into_iter().map(|entity| (entity, keys.len())));
+                    keys.push(key);
+                }
             }
         }
 
         entities.sort_unstable();
-        let payload_lengths = payload_lengths.into_iter().take(MAX_PAYLOAD_LENGTHS).collect();
         Self { keys, entities, payload_lengths, number_ranges }
     }
 
