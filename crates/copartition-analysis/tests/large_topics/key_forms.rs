@@ -349,7 +349,8 @@ fn change_serializer([old, new]: [Serializer; 2], counts: [u64; 2], in_flight: u
 
 #[test]
 fn ids_in_flight_are_found_if_the_second_form_starts_late() -> TestResult {
-    let topic = change_serializer([TEXT, LONG], [21_000, 3000], 10);
+    // Each form has more keys than its sample holds.
+    let topic = change_serializer([TEXT, LONG], [21_000, 21_000], 3);
     assert_eq!(statuses(STORED, &topic)?, [Status::Failed; 3]);
     Ok(())
 }
