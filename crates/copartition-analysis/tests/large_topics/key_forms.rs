@@ -378,11 +378,14 @@ fn overlapping_forms_do_not_pass_until_every_key_is_looked_up() -> TestResult {
 
 #[test]
 fn ranges_overlap_even_if_only_their_last_keys_do() -> TestResult {
-    // Only the one key that has both forms starts with the digits of the old ids.
-    let later_ids = (3 * FIRST_ID..).take(2000).chain([FIRST_ID + 77]);
-    let topic = write_keys((FIRST_ID..).take(5000).map(TEXT).chain(later_ids.map(JSON)));
-    assert!(!statuses(SMALL, &topic)?.contains(&Status::Passed));
-    assert_ne!(SMALL.compare([&topic, &topic])?.status(), Status::Passed);
+    // Only the one key that has both forms starts with the digits of the old ids. Several ids are
+    // tried, because a sample can have one of them by chance.
+    for id in FIRST_ID + 77..FIRST_ID + 81 {
+        let later_ids = (3 * FIRST_ID..).take(2000).chain([id]);
+        let topic = write_keys((FIRST_ID..).take(5000).map(TEXT).chain(later_ids.map(JSON)));
+        assert!(!statuses(SMALL, &topic)?.contains(&Status::Passed), "{id}");
+        assert_ne!(SMALL.compare([&topic, &topic])?.status(), Status::Passed, "{id}");
+    }
     Ok(())
 }
 
