@@ -38,7 +38,7 @@ const SUMMARY: [(&str, &str, [&str; 5]); 19] = [
     ("one integer in Node.js, as a `long`", "`writeBigInt64BE` and a murmur2 in plain JavaScript",
         ["single", "long", "Partitioner#partition", "plain JavaScript", "8"]),
     ("one key in C", "librdkafka's partitioner",
-        ["single", "murmur2", "cop_partition", "librdkafka", "36"]),
+        ["single", "murmur2", "cop_partition_java", "librdkafka", "36"]),
     ("a list of keys in Python", "`confluent_kafka.murmur2` in a loop",
         ["columns", "bytes", "list[bytes] batch", "confluent_kafka.murmur2 comprehension", "uuid"]),
     ("a whole producer: confluent-kafka", "its built-in partitioner",
